@@ -155,7 +155,7 @@ def test_enqueue_waits_for_the_commit_of_each_database(project):
     assert "13 passed" in project.run(*words, LOOM_URL="nowhere")
 
     with (project.folder / "test_enqueuing.py").open("a") as file:
-        file.write("import loom.django.enqueuing\nloom.django.enqueuing._locate_transaction = lambda: None\n")
+        file.write("import loom.client.atomic\nloom.client.atomic._locate_transaction = lambda: None\n")
     with pytest.raises(AssertionError, match="8 failed, 5 passed"):
         project.run(*words, LOOM_URL="nowhere")
 

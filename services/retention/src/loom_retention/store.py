@@ -9,9 +9,9 @@ from pydantic import TypeAdapter
 
 from loom.kernel.model.raw_json import encode
 from loom.kernel.store.validation import GREATEST
-from loom.old_spellings import respell_record
 from loom.retention.policies import RetentionPolicy
 from loom.retention.sweeps import Report
+from loom.wire.old_spellings import respell_record
 from loom_retention.archive.catalogue import ArchiveCatalogue
 from loom_retention.erasure.catalogue import ErasureCatalogue
 from loom_retention.erasure.index import CopyIndex

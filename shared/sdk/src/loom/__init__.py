@@ -1,6 +1,8 @@
 """Durable execution for Python: decorate async functions with `@loom.workflow` and `@loom.step`."""
 
-from loom import extras, old_spellings
+import importlib as _importlib
+
+from loom import old_spellings
 from loom.client.background import wait
 from loom.client.destinations import use_client
 from loom.client.executions import Client
@@ -58,5 +60,13 @@ __all__ = [
     "workflow_ref",
 ]
 
-globals()["__getattr__"] = extras.import_on_use  # unseen by type checkers, which would accept any name
+
+def _import_on_use(name: str) -> object:
+    """Return a public module that `import loom` leaves out, such as `loom.receipts`. Raises AttributeError."""
+    if name not in ("agents", "django", "flow", "receipts", "reruns", "subjects", "testing"):
+        raise AttributeError(f"module 'loom' has no attribute {name!r}")
+    return _importlib.import_module(f"loom.{name}")
+
+
+globals()["__getattr__"] = _import_on_use  # unseen by type checkers, which would accept any name
 old_spellings.install(globals())

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 import concurrent.futures.thread  # noqa: F401 - its hook for the exit must come before ours, so that it runs later
-import importlib
 import logging
 import os
 import re
@@ -16,16 +15,16 @@ from pathlib import Path
 from typing import Any, Protocol
 
 from loom.buckets.opening import open_large_values
-from loom.client.database_store import SCHEME
-from loom.client.database_store import is_database as is_database
 from loom.client.event_store import HttpEventStore
 from loom.client.executions import UNCHOSEN, Client
 from loom.client.reloaders import call_before_reloader
 from loom.client.values import Codec
 from loom.errors import LoomError
-from loom.extras import explain_missing
+from loom.extras import requiring_extra
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
+from loom.stores.urls import SCHEME
+from loom.stores.urls import is_database as is_database
 from loom.worker.process.step_workflows import Work, split_by_queue
 from loom.worker.registry import Workflow
 from loom.worker.runner import Worker, refuse_in_step_process
@@ -85,9 +84,9 @@ def embedded(
         workers = sum(bool(work) for work, _ in split_by_queue(workflows, options))
         chosen = {"leads": bool(workflows), "workers": workers, "migrates": migrate, "connections": connections}
         address = None if serve is None else _read_address(serve)
-        services = _load("store").EmbeddedStore.on(
-            read_data(data), **chosen, address=address, large_values=_locate(large_values)
-        )
+        with requiring_extra("loom.embedded"):
+            from loom_embedded.store import EmbeddedStore
+        services = EmbeddedStore.on(read_data(data), **chosen, address=address, large_values=_locate(large_values))
     client = Client(services, namespace=namespace, codec=codec, large_values=large_values)
     return Embedded(services, client, workflows, options, _locate_outbox(outbox, data))
 
@@ -187,7 +186,11 @@ class Embedded:
         workers = self._make_workers()
         if workers:
             refuse_in_step_process()
-        relay = _load("outbox").run_relay(self._outbox, self.client) if self._outbox else nullcontext()
+        relay: AbstractAsyncContextManager[object] = nullcontext()
+        if self._outbox:
+            with requiring_extra("loom.embedded"):
+                from loom_embedded.outbox import run_relay
+            relay = run_relay(self._outbox, self.client)
         async with self._services, relay, _run_workers(workers, self._services):
             if not any(worker.why_unready for worker in workers):
                 await self._wait_for_versions()
@@ -305,11 +308,3 @@ def _read_address(address: object) -> tuple[str, int]:
     if found is None or not 0 < int(found[2]) < 65_536:
         raise ValueError(f"serve={address!r} isn't a host with a port: use the form '127.0.0.1:7300'")
     return found[1], int(found[2])
-
-
-def _load(module: str) -> Any:
-    """Import a part of the services by name, because a worker's installation may lack their requirements."""
-    try:
-        return importlib.import_module(f"loom_embedded.{module}")
-    except ModuleNotFoundError as error:
-        raise ImportError(explain_missing(error, "loom.embedded")) from None

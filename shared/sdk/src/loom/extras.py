@@ -1,9 +1,9 @@
-"""The optional parts of Loom: modules that load on use, and the extra that brings a missing requirement."""
+"""The extra that brings a missing requirement."""
 
 from __future__ import annotations
 
-from importlib import import_module
-from types import ModuleType
+from collections.abc import Iterator
+from contextlib import contextmanager
 
 _EXTRAS = {
     **dict.fromkeys(("aiokafka", "google", "grpc", "opentelemetry", "prometheus_client"), "server"),
@@ -19,8 +19,10 @@ def explain_missing(error: ModuleNotFoundError, needer: str, *, extra: str = "em
     return f"{needer} needs {error.name}: install Loom again, with its extra `{extra}`"
 
 
-def import_on_use(name: str) -> ModuleType:
-    """Return a public module that `import loom` leaves out, such as `loom.receipts`. Raises AttributeError."""
-    if name not in ("agents", "django", "flow", "receipts", "reruns", "subjects", "testing"):
-        raise AttributeError(f"module 'loom' has no attribute {name!r}")
-    return import_module(f"loom.{name}")
+@contextmanager
+def requiring_extra(needer: str) -> Iterator[None]:
+    """Let an import in the block raise an ImportError that names the extra to install."""
+    try:
+        yield
+    except ModuleNotFoundError as error:
+        raise ImportError(explain_missing(error, needer)) from None

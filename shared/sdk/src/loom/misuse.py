@@ -30,6 +30,11 @@ def is_misuse(error: BaseException) -> bool:
     return hasattr(error, _MARK)
 
 
+def is_in_workflow() -> bool:
+    """Return whether a workflow function is the caller. Modules below the worker can't import its loop's class."""
+    return getattr(asyncio._get_running_loop(), "is_workflow_loop", False)
+
+
 def report_mistake(text: str) -> None:
     """Report an argument that works, but can't be meant. Do nothing outside a workflow function."""
     if findings := getattr(asyncio._get_running_loop(), "findings", None):

@@ -1,6 +1,6 @@
-"""The spellings of earlier releases, which keep working: Python names and arguments, requests, a route and a setting.
+"""The Python names and arguments of earlier releases, which keep working. `wire/old_spellings.py` has the other kinds.
 
-Nothing else in Loom knows them. The Python ones are added at run time, so type checkers, editors and the API reference
+Nothing else in Loom knows them. They are added at run time, so type checkers, editors and the API reference
 only see today's. docs/reference/upgrading-early-releases.md lists them all.
 """
 
@@ -9,12 +9,10 @@ from __future__ import annotations
 import copy
 import functools
 import inspect
-import json
-import logging
 import re
 import sys
 import warnings
-from collections.abc import Callable, Iterable, Mapping, MutableMapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 from loom import errors
@@ -23,20 +21,13 @@ from loom.client.values.annotations import read_signature
 from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.kernel.calls import audit
 from loom.kernel.model import heads
-from loom.kernel.model.raw_json import RawJson, encode
-from loom.kernel.model.store_limits import Limits
-from loom.wire import codec
-from loom.wire.members import carried_in, fields_of
-from loom.wire.paths import Path
-from loom.wire.scanner import scan
+from loom.wire.old_spellings import rename
 from loom.worker.context import Context
 from loom.worker.registry import Workflow
 from loom.worker.retry import DEFAULT_RETRY, NO_RETRY, Retry
 from loom.worker.runner import Worker
 from loom.worker.steps import Step
 from loom.worker.this_step import this_step
-
-logger = logging.getLogger(__name__)
 
 PYTHON = {
     "ctx.step(step, ...)": "step(...)",
@@ -60,26 +51,6 @@ PYTHON = {
 _MOVED_MODULES = {"loom.kernel.heads": heads, "loom.kernel.calls.auditing": audit}
 """The API reference of 0.2.0 shows public classes under these paths."""
 OPTIONS = {"close": "on_parent_close", "idempotency_key": "key"}
-MEMBERS = {
-    "about": "kind",
-    "close": "on_parent_close",
-    "heard": "seen_cancel_seq",
-    "nonce": "grant_secret",
-    "release": "ignore_outcomes",
-}
-ROUTES = {"/v1/duties/": "/v1/leader-leases/"}
-SETTINGS = {"LOOM_LIMITS_FRUITLESS_CLAIMS": "LOOM_LIMITS_CLAIMS_WITHOUT_PROGRESS"}
-
-
-def _rename(given: Mapping[str, Any], names: Mapping[str, str], error: type[Exception]) -> dict[str, Any]:
-    """Return `given` with new names for old ones. Raises `error` if it has both."""
-    for old, new in names.items():
-        if old in given and new in given:
-            raise error(f"{old} is the old spelling of {new}, and both are given: remove {old}")
-    return {names.get(name, name): value for name, value in given.items()}
-
-
-# --- Python -----------------------------------------------------------------------------------------------------------
 
 
 def install(package: dict[str, Any]) -> None:
@@ -234,7 +205,7 @@ def _fits(bind: Callable[..., Any], args: tuple[Any, ...], kwargs: Mapping[str, 
 
 def _add_options(workflow: Any, given: Mapping[str, Any], old: str) -> WorkflowRef[..., Any]:
     """Return the workflow with these options. `old` is the form of the call, with one option as an example."""
-    ref, options = as_ref(workflow), _rename(given, OPTIONS, TypeError)
+    ref, options = as_ref(workflow), rename(given, OPTIONS, TypeError)
     if both := [name for name in options if name in ref.chosen]:
         raise TypeError(f"{', '.join(both)} is given both in options() and in the old spelling: remove the keyword")
     _warn(_name_options(old, given), _name_options(PYTHON[old], options))
@@ -247,14 +218,14 @@ def _name_options(form: str, names: Iterable[str]) -> str:
 
 def _attach(method: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
     if "close" in kwargs:
-        kwargs = _rename(kwargs, {"close": "on_parent_close"}, TypeError)
+        kwargs = rename(kwargs, {"close": "on_parent_close"}, TypeError)
         _warn("ctx.attach(close=...)")
     return method(*args, **kwargs)
 
 
 def _make_retry(method: Callable[..., Any], /, *args: Any, **kwargs: Any) -> None:
     if "give_up_on" in kwargs:
-        kwargs = _rename(kwargs, {"give_up_on": "non_retryable"}, TypeError)
+        kwargs = rename(kwargs, {"give_up_on": "non_retryable"}, TypeError)
         _warn("loom.Retry(give_up_on=...)")
     method(*args, **kwargs)
 
@@ -263,65 +234,3 @@ def _make_worker(method: Callable[..., Any], /, *args: Any, **kwargs: Any) -> No
     if kwargs.pop("threads", None) is not None:  # every running step has a thread
         _warn("loom.Worker(threads=...)")
     method(*args, **kwargs)
-
-
-# --- requests and settings --------------------------------------------------------------------------------------------
-
-_CREDENTIALS = ("credential", "sender")
-_find_old_member = re.compile(f'"({"|".join(MEMBERS)})"'.encode()).search
-
-
-def read_call(path: Path, *, query: bytes, body: bytes, limits: Limits, **others: Any) -> Any:
-    """Return the call in a request, as `loom.wire.codec.read_call` does. It may have old names of members."""
-    try:
-        return codec.read_call(path, query=query, body=body, limits=limits, **others)
-    except errors.Invalid:
-        fields = fields_of(path.call)
-        names = {old: new for old, new in MEMBERS.items() if new in fields and old not in fields}
-        respelled = _respell_query(query, names), _respell_body(path, body, names, limits)
-        if respelled == (query, body):
-            raise
-    return codec.read_call(path, query=respelled[0], body=respelled[1], limits=limits, **others)
-
-
-def _respell_query(query: bytes, names: Mapping[str, str]) -> bytes:
-    pairs = [pair.partition("=") for pair in query.decode("latin-1").split("&")]
-    _rename({name: None for name, _, _ in pairs}, names, errors.Invalid)
-    return "&".join(names.get(name, name) + mark + value for name, mark, value in pairs).encode("latin-1")
-
-
-def _respell_body(path: Path, body: bytes, names: Mapping[str, str], limits: Limits) -> bytes:
-    """Rename the members of the call and of its credentials. Payloads are never parsed, and keep their text."""
-    if not codec.takes_body(path) or not _find_old_member(body):
-        return body
-    carried = carried_in(path.call)
-
-    def respell(name: str, value: Any) -> Any:
-        if name in _CREDENTIALS and isinstance(value, dict):
-            return _rename(value, {"nonce": MEMBERS["nonce"]}, errors.Invalid)
-        return RawJson(value) if name in carried else value
-
-    text = scan(body, limits, carried=carried)
-    call = json.loads(text, object_pairs_hook=lambda pairs: {name: respell(name, value) for name, value in pairs})
-    return encode(_rename(call, names, errors.Invalid)).encode()
-
-
-def respell_route(scope: MutableMapping[str, Any]) -> None:
-    """Replace an old route in an ASGI scope. Call this before routing, so that the new route checks access."""
-    for old, new in ROUTES.items():
-        if scope["path"].startswith(old):
-            scope["path"] = scope["path"].replace(old, new, 1)
-            scope["raw_path"] = scope["raw_path"].replace(old.encode(), new.encode(), 1)
-
-
-def respell_settings(environ: Mapping[str, str], error: type[Exception]) -> Mapping[str, str]:
-    """Return the environment with today's names of settings. Raises `error` if one is set under both names."""
-    used = {old: new for old, new in SETTINGS.items() if environ.get(old)}
-    for old, new in used.items():
-        logger.warning("%s is an old spelling of Loom: write %s", old, new)
-    return _rename({name: value for name, value in environ.items() if value}, used, error) if used else environ
-
-
-def respell_record(text: str) -> str:
-    """Return a manifest or a sweep's report as retention writes it today. They contain no payloads."""
-    return text.replace('"ending":', '"final_status":')

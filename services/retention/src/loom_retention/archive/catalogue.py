@@ -10,8 +10,8 @@ from loom.buckets.port import BucketUnavailable
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace
 from loom.kernel.model.raw_json import encode
 from loom.kernel.store.validation import GREATEST
-from loom.old_spellings import respell_record
 from loom.retention.archives import Manifest
+from loom.wire.old_spellings import respell_record
 from loom_servicekit.database.tables import Request, Row, Tables
 
 ORPHANS_MAX = 1_000  # batches that one sweep removes

@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-import importlib
 import os
-import re
 from contextlib import AbstractAsyncContextManager
 from functools import partial
 from time import monotonic
@@ -14,19 +12,19 @@ from weakref import WeakSet
 
 from loom.client.background import PerProcess, has_greenlets
 from loom.errors import StoreUnavailable
-from loom.extras import explain_missing
+from loom.extras import requiring_extra
 from loom.kernel import calls as c
 from loom.kernel.calls.reruns import may_rerun
 from loom.retention.erasures import Erase
 from loom.retention.sweeps import SweepNow
 from loom.stores.event_store import EventStore, SharedStore, add_doubt, is_enough
+from loom.stores.urls import SCHEME
 
 if TYPE_CHECKING:
     from concurrent.futures import Future
 
 A = TypeVar("A")
 
-SCHEME = re.compile(r"postgres(ql)?(\+\w+)?://")
 WITHIN_S = 25.0  # for a call with its connection and its retries; gunicorn kills a worker after 30 s
 LOOK_MIN_S = 0.01
 LOOK_MAX_S = 0.5  # the longest delay of a result; less costs each waiting caller more reads
@@ -35,11 +33,6 @@ GREENLETS = (
     "a client on a Postgres URL needs real threads, which gevent has replaced: "
     "run Loom's server, and give the client the server's URL, such as http://127.0.0.1:7300"
 )
-
-
-def is_database(url: str) -> bool:
-    """Return whether this is meant as the URL of a Postgres database."""
-    return SCHEME.match(url.strip()) is not None
 
 
 class DatabaseStore(SharedStore):
@@ -144,13 +137,9 @@ def _describe_lateness() -> StoreUnavailable:
 
 
 def _open(url: str, *, creates: bool) -> AbstractAsyncContextManager[EventStore]:
-    """Import the store by name, because a client of a server may lack its requirements."""
-    try:
-        light = importlib.import_module("loom_embedded.light")
-    except ModuleNotFoundError as error:
-        raise ImportError(explain_missing(error, "a client on a Postgres URL")) from None
-    opening: AbstractAsyncContextManager[EventStore] = light.open_light_store(url, os.environ, creates=creates)
-    return opening
+    with requiring_extra("a client on a Postgres URL"):
+        from loom_embedded.light import open_light_store
+    return open_light_store(url, os.environ, creates=creates)
 
 
 _CONNECTIONS: PerProcess[str, _Connection] = PerProcess()  # by URL

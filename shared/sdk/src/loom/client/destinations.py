@@ -39,6 +39,19 @@ class Destination(Protocol):
     async def astart(self, start: PackedStart) -> str: ...
 
 
+class Project(Protocol):
+    """An application's framework, which has a Loom and an outbox of its own."""
+
+    def locate_destination(self) -> Destination | None:
+        """Return that of the project's client. None if `enqueue` must not use that client."""
+
+    def has_outbox(self, connection: Any, destination: Destination) -> bool:
+        """Return whether a relay would read a row in this transaction, and bring the start to this destination."""
+
+    def start_in_outbox(self, connection: object, start: PackedStart) -> str:
+        """Write the start in this transaction, and return the execution's id."""
+
+
 class ClientDestination:
     """The Loom of a client that works on any event loop.
 
@@ -130,6 +143,8 @@ class Offers:
 
     of_tests: list[Destination] = []  # noqa: RUF012 - there are no instances
     """The open Looms of the test kit, the newest last."""
+    project: Project | None = None
+    """That of `loom.django`, once something has imported that package."""
     chosen: Destination | None = None
     """That of `use_client`."""
     of_workers: list[LoopDestination] = []  # noqa: RUF012

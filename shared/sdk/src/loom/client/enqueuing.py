@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-import importlib
 import logging
 import os
 import sys
 from functools import cache
-from typing import Any, Protocol, cast
+from typing import Any, cast
 
 from loom.client.destinations import ClientDestination, Destination, Offers
 from loom.client.executions import Client
@@ -16,6 +15,7 @@ from loom.client.packed_start import PackedStart
 from loom.client.running_step import RUNNING_STEP
 from loom.client.running_test import is_in_test
 from loom.client.workflow_ref import WorkflowRef
+from loom.misuse import is_in_workflow
 
 logger = logging.getLogger("loom.client")
 
@@ -29,42 +29,36 @@ AMBIGUOUS = (
 )
 
 
-class _Django(Protocol):
-    """The module `loom.django.enqueuing`."""
-
-    def locate_destination(self) -> Destination | None: ...
-
-    def defer(self, destination: Destination, start: PackedStart) -> str | None: ...
-
-    async def adefer(self, destination: Destination, start: PackedStart) -> str | None: ...
-
-
 def enqueue(workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> str:
     """Carry out `WorkflowRef.enqueue`."""
     _refuse_in_workflow(workflow.name)
-    django = _load_django()
-    destination = _choose_destination(django)
+    destination = _choose_destination()
     start = PackedStart(workflow, args, kwargs, has_codec=destination.codec_name is not None)
     if asyncio._get_running_loop() is not None:
         _warn_of_loop()
-    if django is not None and (id := django.defer(destination, start)):
-        return id
+    if _has_django():
+        from loom.client.atomic import defer
+
+        if id := defer(destination, start):
+            return id
     return destination.start(start)
 
 
 async def aenqueue(workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> str:
     """Carry out `WorkflowRef.aenqueue`."""
     _refuse_in_workflow(workflow.name)
-    django = _load_django()
-    destination = _choose_destination(django)
+    destination = _choose_destination()
     start = PackedStart(workflow, args, kwargs, has_codec=destination.codec_name is not None)
-    if django is not None and (id := await django.adefer(destination, start)):
-        return id
+    if _has_django():
+        from loom.client.atomic import adefer
+
+        if id := await adefer(destination, start):
+            return id
     return await destination.astart(start)
 
 
 def _refuse_in_workflow(name: str) -> None:
-    if hasattr(asyncio._get_running_loop(), "findings"):  # only a workflow's loop, whose class a client can't import
+    if is_in_workflow():
         raise TypeError(
             f"{name} was enqueued in a workflow function, where each replay would start it again: write "
             f"`await ctx.run_child({name}, ...)`, or to go on without its result, "
@@ -72,7 +66,7 @@ def _refuse_in_workflow(name: str) -> None:
         )
 
 
-def _choose_destination(django: _Django | None) -> Destination:
+def _choose_destination() -> Destination:
     """Raises RuntimeError in a test without a Loom, and among different workers."""
     step = RUNNING_STEP.get()
     if step is not None and step._destination is not None:  # a step that plain code calls has no worker
@@ -81,7 +75,7 @@ def _choose_destination(django: _Django | None) -> Destination:
         return Offers.of_attempt
     if Offers.of_tests:
         return Offers.of_tests[-1]
-    if django is not None and (of_project := django.locate_destination()):
+    if Offers.project is not None and (of_project := Offers.project.locate_destination()):
         return of_project
 
     # The application's own settings may name production, where a test's job would send real mail.
@@ -104,12 +98,10 @@ def _open_default(url: str | None, namespace: str | None) -> Destination:
     return ClientDestination(Client())
 
 
-def _load_django() -> _Django | None:
-    """Return the module if this process has set Django up. A transaction also counts without the app `loom.django`."""
+def _has_django() -> bool:
+    """Return whether this process has set Django up. A transaction also counts without the app `loom.django`."""
     apps = getattr(sys.modules.get("django.apps"), "apps", None)
-    if apps is None or not apps.apps_ready:
-        return None
-    return cast(_Django, importlib.import_module("loom.django.enqueuing"))
+    return apps is not None and apps.apps_ready
 
 
 @cache  # once in each process

@@ -16,7 +16,7 @@ from loom.buckets.opening import Location, open_large_values
 from loom.client.approvals import DecidedApproval, OpenApproval, build_decision, list_approvals
 from loom.client.budgets import BudgetMethods
 from loom.client.cancels import CancelPreview, plan_cancels
-from loom.client.database_store import DatabaseStore, is_database
+from loom.client.database_store import DatabaseStore
 from loom.client.debts import DebtMethods
 from loom.client.erasure import ErasureMethods
 from loom.client.event_logs import await_end, read_between
@@ -55,6 +55,7 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import NULL, RawJson
 from loom.kernel.rules.fence import require_not_deleted
 from loom.stores.event_store import EventStore
+from loom.stores.urls import is_database
 
 if TYPE_CHECKING:  # few programs need these modules, which import much of the kernel
     from loom.client.following import StepUpdate

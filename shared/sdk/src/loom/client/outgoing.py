@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import re
 import secrets
 from dataclasses import replace
 from typing import Any
 
+from loom.client.derived_ids import derive_id
 from loom.client.running_step import track_start_without_key
 from loom.client.values.converter import Converter
 from loom.client.values.former import digest_value
@@ -15,22 +15,13 @@ from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.clock import ms_left
 from loom.ids import ANY, ExecutionId, Namespace, SeenChain
 from loom.kernel import calls as c
-from loom.kernel.store.validation import BATCH_ID, NEW_ID
+from loom.kernel.store.validation import BATCH_ID
 
 DEFAULT_QUEUE = "default"
 START_OPTIONS = (
     *("id", "key", "queue", "delay", "timeout", "if_exists", "recreate", "subject", "group", "priority"),
     *("tags", "debounce", "debounce_max"),
 )
-
-_NOT_IN_IDS = re.compile(r"[^A-Za-z0-9._-]+")
-"""Derived ids have no colon. With another spelling, a start that is repeated after an upgrade would run twice."""
-
-
-def derive_id(workflow: str, key: str) -> str:
-    """Return the id of a start that names none. If ids can't contain the name, the digest tells workflows apart."""
-    prefix = _NOT_IN_IDS.sub("_", workflow)[: NEW_ID.longest - 17]
-    return f"{prefix}-{digest_value(key if prefix == workflow else [workflow, key])[:16]}"
 
 
 def spell_key(key: object) -> str:

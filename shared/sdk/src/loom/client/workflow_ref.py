@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import copy
-import importlib
 import inspect
 from collections.abc import Callable, Collection, Iterable, Sequence
-from types import ModuleType
 from typing import Any, Generic, Literal, ParamSpec, Self, TypedDict, TypeVar, Unpack, overload
 
 from loom.client.tags import read_tags
@@ -130,13 +128,15 @@ class WorkflowRef(Generic[P, R]):
         Raises the errors of `client.start`, and TypeError for a missing or unknown argument or in a workflow function.
         Raises RuntimeError in a test without a Loom, or if this process has workers on different Looms or namespaces.
         """
-        id: str = _load_enqueuing().enqueue(self, args, kwargs)
-        return id
+        from loom.client.enqueuing import enqueue
+
+        return enqueue(self, args, kwargs)
 
     async def aenqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> str:
         """Do as `enqueue` does, in async code: `id = await send_mail.options(delay=60).aenqueue("ada@example.com")`."""
-        id: str = await _load_enqueuing().aenqueue(self, args, kwargs)
-        return id
+        from loom.client.enqueuing import aenqueue
+
+        return await aenqueue(self, args, kwargs)
 
     def read_options(self, *allowed: str) -> StartOptions:
         """Return the chosen options. Raises TypeError for one that isn't allowed here."""
@@ -207,11 +207,6 @@ class WorkflowRef(Generic[P, R]):
     def read_result_type(self, converter: Converter) -> Any:
         """Return the type of the result, as the replay rules of this converter read it."""
         return self.result_type if self._definition is None else converter.read_result_type(self._definition)
-
-
-def _load_enqueuing() -> ModuleType:
-    """Import by name, because that module needs the client, which needs this one."""
-    return importlib.import_module("loom.client.enqueuing")
 
 
 def _check_flow(group: object, priority: object) -> None:

@@ -2,8 +2,8 @@
 
 `client` is the project's `loom.Client`. `project.py` reads the settings, `store.py` opens Loom at the first call, and
 `testing.py` is the plugin for pytest. `connections.py` makes each step treat database connections as a request does.
-`enqueuing.py` lets `enqueue` wait for a commit. `ignored_jobs.py` finds jobs that no worker loads. `tasks/` is the
-backend for `django.tasks`.
+`enqueuing.py` offers the client and the outbox to `enqueue`. `ignored_jobs.py` finds jobs that no worker loads.
+`tasks/` is the backend for `django.tasks`.
 """
 
 from __future__ import annotations
@@ -12,6 +12,7 @@ import os
 from functools import cache
 from typing import TYPE_CHECKING
 
+from loom.client.destinations import Offers
 from loom.client.executions import Client
 from loom.hooks import around_steps
 
@@ -20,8 +21,12 @@ try:
     from django.apps import apps as registry  # `apps` becomes this package's module once Django loads the app
 
     from loom.django.connections import StepConnections
+    from loom.django.enqueuing import DjangoProject
 except ImportError as error:
     raise ImportError(f"loom.django needs Django ({error}): install Django 4.2 or later") from error
+
+# Not in `ready`, because a model's module or an earlier app may enqueue before that.
+Offers.project = DjangoProject()
 
 
 def setup(settings: str | None = None) -> None:

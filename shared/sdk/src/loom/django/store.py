@@ -10,12 +10,13 @@ from typing import TypeVar
 
 from django.core.exceptions import ImproperlyConfigured
 
-from loom.client.database_store import DatabaseStore, is_database
+from loom.client.database_store import DatabaseStore
 from loom.client.event_store import HttpEventStore
 from loom.django import project
 from loom.embedding import embedded
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
+from loom.stores.urls import is_database
 
 A = TypeVar("A")
 

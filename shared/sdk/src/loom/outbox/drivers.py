@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 import inspect
-from collections.abc import Awaitable, Callable, Coroutine
+from collections.abc import Awaitable, Callable
 from importlib import import_module
-from typing import Any, Protocol, TypeVar, cast
+from typing import Any, Protocol
 
 from loom.outbox.table import Row
-
-A = TypeVar("A")
 
 _INSERT = """INSERT INTO loom_outbox (namespace, execution_id, kind, call, large_values, traceparent)
 VALUES ({}, {}, {}, {}, {}, {})"""
@@ -51,15 +49,6 @@ def locate_package(given: object) -> str | None:
     """Return the driver to which an object belongs, or None."""
     packages = (base.__module__.partition(".")[0] for base in given.__class__.__mro__)
     return next((package for package in packages if package in _BY_PACKAGE), None)
-
-
-def finish(work: Coroutine[Any, Any, A]) -> A:
-    """Run a coroutine that waits for nothing. A loop on another thread would leave Django's transaction."""
-    try:
-        work.send(None)
-    except StopIteration as done:
-        return cast(A, done.value)
-    raise AssertionError("work for a sync driver must not wait")
 
 
 async def _through_asyncpg(connection: Any, row: Row, objection: Objection) -> None:

@@ -5,25 +5,23 @@ from __future__ import annotations
 import logging
 from collections.abc import Awaitable, Callable, Coroutine
 from functools import partial
-from typing import Any, ParamSpec, TypeVar, cast, overload
+from typing import Any, ParamSpec, overload
 
+from loom.client.deferred import LargeValues, finish
 from loom.client.executions import Client
 from loom.client.outgoing import Outgoing
 from loom.client.values.converter import Converter
 from loom.client.values.storage import Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
-from loom.errors import Invalid, TooLarge
-from loom.ids import Namespace
+from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.model.large_values import Reference
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.validation import check_wellformed
-from loom.outbox.drivers import AsyncConnection, finish, insert_row
+from loom.outbox.drivers import AsyncConnection, insert_row
 from loom.outbox.relay import Pool, Relay
 from loom.outbox.table import Entry, declare_table
 
 P = ParamSpec("P")
-A = TypeVar("A")
 
 logger = logging.getLogger(__name__)
 
@@ -147,7 +145,7 @@ class Outbox:
     def _write(
         self, connection: object, build: Callable[[Outgoing], Coroutine[Any, Any, c.Start | c.Send]]
     ) -> Awaitable[str] | str:
-        namespace, codec, large = self._client.namespace, self._client.codec, _LargeValues()
+        namespace, codec, large = self._client.namespace, self._client.codec, LargeValues()
         outgoing = Outgoing(namespace, Converter(has_codec=codec is not None), Values(large.keep, namespace, codec))
         call = finish(build(outgoing))
         check_wellformed(call, Limits())
@@ -165,36 +163,6 @@ class Outbox:
         if self._strict:
             raise Invalid(problem)
         logger.warning("%s; Outbox(strict=True) refuses such calls", problem)
-
-
-class _LargeValues:
-    """Stands in for the store while a call is built, so that a transaction never waits for Loom."""
-
-    def __init__(self) -> None:
-        self.kept: list[bytes] = []
-
-    async def keep(self, call: c.Call[A]) -> A:
-        if not isinstance(call, c.PutValue):
-            raise TypeError("the outbox can't look up whose key a message needs: pass the receiver's `subject`")
-        self.kept.append(call.data)
-        return cast(A, c.ValueStored(payload=Reference(digest=call.digest, size=len(call.data)).payload))
-
-    def refuse_objects(self) -> None:
-        """Raise TooLarge for a value that a client would upload, because that can't be a part of a transaction."""
-        if (size := max(map(len, self.kept), default=0)) > Limits().value_bytes:
-            raise TooLarge(
-                f"a value of {size} bytes, at most {Limits().value_bytes} in the outbox, which has no bucket for "
-                "large values: pass an id and load the data in a step, or use the client after the commit"
-            )
-
-
-def check_start(workflow: WorkflowRef[..., Any], namespace: str) -> c.Start:
-    """Return the call for a start that has its arguments. Raises what the store would raise for its options."""
-    own = Namespace(namespace)
-    outgoing = Outgoing(own, Converter(has_codec=False), Values(_LargeValues().keep, own, None))
-    call = finish(outgoing.build_start(workflow, (), {}, is_for_outbox=True))
-    check_wellformed(call, Limits())
-    return call
 
 
 async def _return_after(inserting: Awaitable[object], execution_id: str) -> str:

@@ -16,8 +16,8 @@ from loom.errors import LoomError, NotFound, StoreUnavailable
 from loom.kernel.calls import StoredBytes
 from loom.kernel.model.raw_json import encode
 from loom.kernel.store.validation import NEW_ID
-from loom.old_spellings import respell_route
 from loom.wire.codec import BYTES_TYPE, RELAYED_HEADER, SHARD_HEADER
+from loom.wire.old_spellings import respell_route
 from loom_servicekit.access.audit import log_outcome, log_response
 from loom_servicekit.access.gate import Gate, admit_call
 from loom_servicekit.access.judge import Caller

@@ -30,8 +30,8 @@ SweepHandler = Callable[[Due], Awaitable[bool]]
 class Sweep:
     """A background that scans one listing every `every_ms`, in one replica, and handles AT_ONCE items at a time.
 
-    While hints are stuck in the outbox, the sweep *hurries*: it runs more often, and without `grace_ms`. Otherwise a silent
-    bus would add a whole round to each sleep and each child of a workflow.
+    While hints are stuck in the outbox, the sweep *hurries*: it runs more often, and without `grace_ms`.
+    Otherwise a silent bus would add a whole round to each sleep and each child of a workflow.
     """
 
     def __init__(

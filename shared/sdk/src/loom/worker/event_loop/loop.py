@@ -71,6 +71,9 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     checks it after each run, before it writes anything, because the function may have caught the exception.
     """
 
+    is_workflow_loop = True
+    """The mark that `loom.misuse.is_in_workflow` reads."""
+
     call_step: Callable[[Any, Any, Any], WorkflowFuture]
     """Runs a step with these positional and keyword arguments for the workflow function (loop rule 12)."""
 

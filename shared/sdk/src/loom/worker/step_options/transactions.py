@@ -20,13 +20,13 @@ from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from loom.client.deferred import finish
 from loom.client.values.annotations import read_signature
 from loom.client.values.converter import Packed
 from loom.client.values.iterators import read_iterators
 from loom.client.values.storage import Values
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.text.times import show_duration
-from loom.outbox.drivers import finish
 from loom.outbox.transactions import Driver, connect, locate_sqlstate, refuse
 from loom.worker.step_options.contention import Patience, is_contention
 from loom.worker.this_step import locate_step

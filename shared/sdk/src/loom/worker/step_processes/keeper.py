@@ -4,7 +4,6 @@ The socket also closes when the worker dies. A thread in the step's own process 
 library may keep the GIL. This file runs as a script, and imports nothing of Loom before it has forked.
 """
 
-import importlib
 import os
 import select
 import signal
@@ -37,7 +36,9 @@ def main(orders: int, calls: int, path: list[str]) -> None:
     os.setpgid(0, 0)
     _set_option(_PR_SET_PDEATHSIG, signal.SIGKILL)  # in case somebody kills the keeper
     sys.path[:] = path
-    importlib.import_module("loom.worker.step_processes.child").serve(calls)
+    from loom.worker.step_processes.child import serve
+
+    serve(calls)
 
 
 def _set_option(option: int, value: int) -> None:
