@@ -48,7 +48,7 @@ include tools/make/needs.mk tools/make/drills.mk tools/make/benchmarks.mk tools/
 help:
 	@echo 'usage: make TARGET [ARGS="..."]'
 	@$(call list,Makefile)
-	@printf '\nCONTRIBUTING.md also has the targets that write generated files and build a release.\n'
+	@printf '\ntools/README.md also has the targets that write generated files and build a release.\n'
 
 ##@ Try Loom
 

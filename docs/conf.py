@@ -20,6 +20,7 @@ extensions = ["myst_parser"]
 
 root_doc = "docs/index"
 include_patterns = ["*.md", "docs/**", "charts/**", "examples/**", "services/**", "shared/**", "tools/**"]
+include_patterns += ["tests/README.md", "tests/compatibility/README.md"]
 myst_heading_anchors = 4
 highlight_language = "text"
 smartquotes = False  # they would turn the hyphens of a flag into a dash
@@ -32,6 +33,7 @@ html_copy_source = False
 
 SUBPAGES = {
     "docs/reference/api": ["/docs/api/*"],
+    "CONTRIBUTING": ["/services/*/RECIPES", "/tests/README", "/tests/*/README", "/tools/README", "/tools/**/README"],
     "ARCHITECTURE": ["/services/*/README", "/shared/*/README", "/docs/adr/*"],
 }
 MOVED = ("access", "failover", "kafka", "operating", "postgres", "proxies", "shards-routing", "tags", "upgrading")

@@ -107,7 +107,8 @@ def test_mentions_of_make_targets_are_found():
 def test_documented_arguments_reach_their_make_target():
     """A target that ignores its arguments may run for hours instead of minutes."""
     rules = read_rules("Makefile", "tools/make/drills.mk", "tools/make/benchmarks.mk")
-    mentions = list_mentions((ROOT / "CONTRIBUTING.md").read_text("utf-8"))
+    pages = (text for path, text in read_texts(".md") if path.startswith(("CONTRIBUTING", "services/", "tools/")))
+    mentions = list_mentions("\n".join(pages))
     documented = {name for name, text in rules.items() if "ARGS=" in text} | {name for name, has in mentions if has}
 
     assert sorted(filter(ignores_arguments, documented)) == []

@@ -1,4 +1,4 @@
-# The targets that write files of the repository or of a release. CONTRIBUTING.md describes them.
+# The targets that write files of the repository or of a release. tools/README.md describes them.
 
 UV ?= $(BIN)/uv
 
