@@ -82,7 +82,7 @@ drill-slow: .system-programs .kafka ## Run the tests that are too slow for CI, s
 
 ##@ Versions and installations
 
-drill-upgrade: .postgres .kafka .faketime ## Upgrade from the last release, on SQLite and under load on Postgres, and check that nothing is lost; ARGS=COMMIT for an earlier one
+drill-upgrade: .postgres .kafka .faketime ## Upgrade from the last release, on SQLite and under load on Postgres with and without services, and check that nothing is lost; ARGS=COMMIT for an earlier one
 drill-last-release: .system-programs .kafka ## Run the last release's own tests of the SDK and the commands on today's source; ARGS=--sample is shorter, and ARGS=tests/unit/cli runs a part
 drill-versions: .postgres ## Run Loom with the oldest and newest Python, libraries and agent frameworks; ARGS=--sample runs fewer tests, and ARGS=--short none
 

@@ -1,4 +1,4 @@
-"""Upgrade from a release to today's version, on SQLite and on Postgres."""
+"""Upgrade from a release to today's version, on SQLite, for jobs on Postgres, and for the services."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ from pathlib import Path
 from tests.compatibility.records import RECORDS, commit_of
 from tools.drills.upgrade.course import upgrade
 from tools.drills.upgrade.folder import upgrade_folder
+from tools.drills.upgrade.jobs import upgrade_jobs
 from tools.drills.upgrade.releases import NoRelease, extract_release
 
 SHOWN = 10
@@ -36,11 +37,16 @@ def main() -> int:
         print(why, file=sys.stderr)
         return 2
     print(f"Upgrading from {release.name}. The logs are in {folder}")
-    for store in ("sqlite", "postgres"):
+    for store in ("sqlite", "jobs", "postgres"):
         (folder / store).mkdir()
 
     faults = upgrade_folder(release, folder / "sqlite", say)
     print(*(f"  {line}" for line in faults[:SHOWN]), f"SQLite: failed {len(faults)}", sep="\n")
+
+    if release.has_web_processes:
+        of_jobs = upgrade_jobs(release, folder / "jobs", say)
+        print(f"Jobs on Postgres:\n{of_jobs}")
+        faults += [*of_jobs.violations, *of_jobs.missing]
 
     findings = upgrade(release, folder / "postgres", say)
     print(f"Postgres:\n{findings}")

@@ -54,6 +54,11 @@ class Release:
         defined = re.findall(r"FUNCTION event_store\.start_v(\d+)\(", "".join(path.read_text() for path in files))
         return f"start_v{max(map(int, defined))}"
 
+    @property
+    def has_web_processes(self) -> bool:
+        """Whether its jobs have `enqueue`, which works with the URL of a Postgres database."""
+        return (self.folder / "shared/sdk/src/loom/client/enqueuing.py").exists()
+
     def run(self, *words: str) -> str:
         """Run Python with the release's packages, and return what it printed. Raises ReleaseFailed."""
         variables = environ(PYTHONPATH=self.python_path)

@@ -1,0 +1,42 @@
+"""A job for `loom run`, and a web process that enqueues it until SIGTERM. Both releases run this file.
+
+UPGRADE_NAME names the process. Both ledgers are in the current folder.
+"""
+
+import os
+import signal
+import threading
+from itertools import count
+from pathlib import Path
+
+import loom
+
+ACCEPTED, DONE = "accepted.txt", "done.txt"
+EVERY_S = 0.05
+
+
+def _note(ledger: str, line: str) -> None:
+    with Path(ledger).open("a") as file:
+        file.write(f"{line}\n")
+
+
+@loom.job
+def mail(web: str, number: int) -> None:
+    """Note who has enqueued this job, and who runs it."""
+    _note(DONE, f"{web} {number} {os.environ['UPGRADE_NAME']}")
+
+
+def enqueue_until_stopped(name: str) -> None:
+    """Every tenth job has a delay, so that it needs the timers of the leader."""
+    stopped = threading.Event()
+    signal.signal(signal.SIGTERM, lambda *_: stopped.set())
+    for number in count():
+        job = mail if number % 10 else mail.options(delay=1)
+        job.enqueue(name, number)
+        _note(ACCEPTED, f"{name} {number}")
+        if stopped.wait(EVERY_S):
+            return
+
+
+if __name__ == "__main__":
+    enqueue_until_stopped(os.environ["UPGRADE_NAME"])
