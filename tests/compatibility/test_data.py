@@ -22,8 +22,8 @@ from loom_servicekit.database.migrations import migrate
 from tests.compatibility.dumps.keeping import restored_database
 from tests.compatibility.records import RECORDS
 from tests.compatibility.scene import shards
+from tests.compatibility.scene.cleanups.staging import stage
 from tests.compatibility.scene.comparing import compare
-from tests.compatibility.scene.deploys.staging import stage
 from tests.compatibility.scene.place import SETTINGS, Place, service_of
 from tests.compatibility.scene.scenes import finish, list_staged
 from tests.fixtures.audits import list_findings
@@ -41,6 +41,7 @@ SCENES = (
     "scene-vendors",
     "scene-incidents",
     "scene-deploys",
+    "scene-cleanups",
 )
 """Each release has added one."""
 FIRST, *LATER = RECORDS

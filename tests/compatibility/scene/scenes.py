@@ -1,8 +1,8 @@
 """The scenes of a release. Each has a namespace of its own, and runs on a thread of its own, because it blocks.
 
 The first one has executions in every state. `features` has the features that came with 0.2.0, `effects` those of
-0.3.0, `debts` those of 0.4.0, `batches` those of 0.5.0, `vendors` those of 0.6.0, `incidents` those of 0.7.0 and
-`deploys` those of 0.8.0, so earlier releases can't import their modules.
+0.3.0, `debts` those of 0.4.0, `batches` those of 0.5.0, `vendors` those of 0.6.0, `incidents` those of 0.7.0,
+`deploys` those of 0.8.0 and `cleanups` those of 0.9.0, so earlier releases can't import their modules.
 """
 
 from __future__ import annotations
@@ -12,7 +12,8 @@ from collections.abc import Coroutine, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from importlib import import_module
-from types import ModuleType
+from inspect import signature
+from types import ModuleType, SimpleNamespace
 from typing import Any
 
 import loom
@@ -26,6 +27,7 @@ LATER = {
     "vendors": (loom.Client, "failed_items"),
     "incidents": (loom, "job"),
     "deploys": (loom, "use_client"),
+    "cleanups": (SimpleNamespace(**signature(loom.Client.list).parameters), "ended_since"),
 }
 """The folders of the later scenes, which also end their namespaces, each with a public name that is as old."""
 

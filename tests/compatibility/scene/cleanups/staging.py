@@ -1,0 +1,33 @@
+"""Before an upgrade: leave a cancelled order whose two tasks are in the middle of their cleanups, and a completed batch
+whose failed item a second pass has sold.
+
+A release runs this module, so it only uses public names and routes.
+"""
+
+from __future__ import annotations
+
+from tests.compatibility.scene.cleanups import workflows as w
+from tests.compatibility.scene.comparing import read_responses
+from tests.compatibility.scene.effects.ledger import create_ledger, running_worker
+from tests.compatibility.scene.place import FOREVER, Place, wait_for
+
+
+async def stage(place: Place, soon_s: float) -> None:
+    """Stage the scene, which has no timer."""
+    policy = f"/v1/policies/{place.namespace}"
+    place.ask("PUT", policy, {"keep": FOREVER})
+    await create_ledger(place)
+    async with place.client() as client:
+        with running_worker(place, "before", program=w):
+            await client.start(w.sells_twice.options(id="batch"))
+            await client.start(w.takes_back.options(id="order"))
+            parked = f"{place.path_of('')}?workflow=parcel&statuses=parked"
+            wait_for("both parcels", lambda: len(place.ask("GET", parked)["items"]) == 2)
+            await client.cancel("order", reason="not needed")
+            wait_for("both cleanups", lambda: _count_awaited_messages(place) == 2)
+            place.see("batch", "completed")
+    place.write_notes({"responses": read_responses(place, [], [policy])})
+
+
+def _count_awaited_messages(place: Place) -> int:
+    return sum("message" in wait for wait in place.ask("GET", place.path_of("order", "park"))["waits"])
