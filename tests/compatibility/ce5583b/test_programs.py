@@ -14,6 +14,7 @@ import loom
 from loom import old_spellings
 from loom.kernel import calls as c
 from loom.testing import Loom, run_virtually
+from loom.variables import OLD_SPELLINGS
 from loom.wire import old_spellings as of_wire
 from tests.fixtures import forking
 from tests.fixtures.cli.processes import LOOM, environ, loom_dev
@@ -245,14 +246,14 @@ def test_old_spellings_are_hidden():
 
 
 def test_upgrade_page_lists_every_old_spelling():
-    """Its table equals those of the two modules."""
+    """Its table equals those of the modules."""
     page = (
         (ROOT / "docs" / "reference" / "upgrading-early-releases.md")
         .read_text("utf-8")
         .partition("### Old spellings")[2]
         .partition("\n#")[0]
     )
-    tables = (old_spellings.PYTHON, old_spellings.OPTIONS, of_wire.MEMBERS, of_wire.ROUTES, of_wire.SETTINGS)
+    tables = (old_spellings.PYTHON, old_spellings.OPTIONS, of_wire.MEMBERS, of_wire.ROUTES, OLD_SPELLINGS)
 
     listed = re.findall(r"^\| [^|]+ \| `(.+)` \| `(.+)` \|$", page, re.MULTILINE)
 

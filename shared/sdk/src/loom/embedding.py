@@ -23,8 +23,8 @@ from loom.errors import LoomError
 from loom.extras import requiring_extra
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
-from loom.stores.urls import SCHEME
-from loom.stores.urls import is_database as is_database
+from loom.variables import SCHEME
+from loom.variables import is_database as is_database
 from loom.worker.process.step_workflows import Work, split_by_queue
 from loom.worker.registry import Workflow
 from loom.worker.runner import Worker, refuse_in_step_process

@@ -18,7 +18,7 @@ from loom.kernel.calls.reruns import may_rerun
 from loom.retention.erasures import Erase
 from loom.retention.sweeps import SweepNow
 from loom.stores.event_store import EventStore, SharedStore, add_doubt, is_enough
-from loom.stores.urls import SCHEME
+from loom.variables import SCHEME
 
 if TYPE_CHECKING:
     from concurrent.futures import Future

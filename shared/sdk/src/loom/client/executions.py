@@ -55,7 +55,7 @@ from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import NULL, RawJson
 from loom.kernel.rules.fence import require_not_deleted
 from loom.stores.event_store import EventStore
-from loom.stores.urls import is_database
+from loom.variables import is_database
 
 if TYPE_CHECKING:  # few programs need these modules, which import much of the kernel
     from loom.client.following import StepUpdate

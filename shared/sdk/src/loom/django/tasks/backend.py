@@ -17,6 +17,7 @@ from django.utils.crypto import get_random_string
 
 import loom
 import loom.django
+from loom.client.background import finish
 from loom.clock import ms_of
 from loom.django.tasks.attempts import describe_failure
 from loom.django.tasks.calls import allow_if_of_setup, describe_call, import_task, make_result, set_members
@@ -26,7 +27,6 @@ from loom.errors import ExecutionGone, NotFound
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Status
 from loom.kernel.store.validation import NEW_ID
-from loom.outbox.drivers import finish
 from loom.outbox.outbox import Outbox
 from loom.outbox.table import Entry, Row
 
