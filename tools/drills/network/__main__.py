@@ -20,11 +20,18 @@ from tools.drills.upgrade.releases import extract_release
 
 FAULT_S = 90
 SHORT_FAULT_S = 45  # longer than every bound of a standstill, and than the probes need to end a session
+LEFT_OUT = {"store-cut", "library-failover"}
+"""The short form must end within 20 minutes, and has a harder variant of each of these scenes."""
 
 
 def run_parts(folder: Path, *, only: Sequence[str] | None, short: bool, release: str | None, seed: int) -> Findings:
     """Run each part that has a chosen scene, in namespaces of its own."""
-    chosen = set(only or (*SCENES, *DUELS))
+    if only:
+        chosen = set(only)
+    elif short:
+        chosen = {*SCENES, *DUELS} - LEFT_OUT
+    else:
+        chosen = {*SCENES, *DUELS}
     python_path = extract_release(release, folder / "release").python_path if release else str(ROOT)
     checker = verdicts.build_checker(folder) if chosen.intersection(DUELS) else None
     parts = {site: [name for name in SCENES if SCENES[name].site == site and name in chosen] for site in SITES}
@@ -53,7 +60,7 @@ def _run_part(folder: Path, plan: Plan, findings: Findings) -> None:
 if __name__ == "__main__":
     command = Command("network", __doc__)
     command.add_argument("--only", nargs="+", choices=[*SCENES, *DUELS], metavar="SCENE", help="any of %(choices)s")
-    command.add_argument("--short", action="store_true", help=f"let a fault last {SHORT_FAULT_S} s, not {FAULT_S}")
+    command.add_argument("--short", action="store_true", help=f"play fewer scenes, with faults of {SHORT_FAULT_S} s")
     command.add_argument("--release", metavar="COMMIT", help="run the processes of this release instead")
     command.add_argument("--seed", type=int, default=0, help="the seed of the rivals' faults")
     command.run(run_parts)
