@@ -9,6 +9,14 @@ from pathlib import Path
 _SECTION = re.compile(r"(<!-- generated: ([\w-]+) -->\n).*?(<!-- end -->)", re.DOTALL)
 
 
+def read_section(name: str, page: Path) -> str:
+    """Return the text of the section with this name. Raises ValueError if the page has none."""
+    for part in _SECTION.finditer(page.read_text("utf-8")):
+        if part[2] == name:
+            return part[0].removeprefix(part[1]).removesuffix(part[3]).strip()
+    raise ValueError(f"{page.name} has no place for a text: add <!-- generated: {name} -->")
+
+
 def write_sections(texts: Mapping[str, str], page: Path) -> None:
     """Write the result of `replace_sections` to the page."""
     page.write_text(replace_sections(texts, page), "utf-8")

@@ -7,7 +7,7 @@ import pytest
 from tools.bench.document import BENCHMARKS
 from tools.bench.jobs import rounds
 from tools.bench.jobs.drains import Bytes
-from tools.bench.jobs.section import LATENCY, JobResults, format_headline, format_section
+from tools.bench.jobs.section import LATENCY, JobResults, format_section, list_readme_rows
 from tools.bench.peers import turn
 from tools.bench.peers.results import GROUPS
 from tools.bench.peers.systems import System
@@ -94,15 +94,15 @@ def test_the_page_has_latencies_and_the_bytes_that_were_measured():
     assert "| Celery | 400 | 400 | | |" in section
 
 
-def test_the_headline_has_the_worst_ratio_of_all_shapes():
+def test_the_readme_has_the_worst_ratio_of_all_shapes():
     """The fastest system of a shape isn't the one with the largest lead."""
     results = JobResults(facts={})
-    rates = {"job": {"postgres": 300, "loom": 1, "pgqueuer": 1200}, "process": {"postgres": 50, "celery": 400}}
+    rates = {"job": {"postgres": 300, "loom": 200, "pgqueuer": 1200}, "process": {"postgres": 50, "celery": 400}}
     for shape, systems in rates.items():
         for name, rate in systems.items():
             results.throughput_of(name, 1, shape).add(rate, {})
 
-    headline = " ".join(format_headline(results).split())
-
-    assert "rate of jobs was 0.25 times PgQueuer's." in headline
-    assert headline.endswith("in processes, where Celery was 8.0 times as fast.")
+    assert list_readme_rows(results) == [
+        ["Jobs: in threads", "200", "300", "PgQueuer 1200"],
+        ["Jobs, Loom's worst: in processes", "", "50", "Celery 400"],
+    ]

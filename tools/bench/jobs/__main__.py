@@ -18,11 +18,11 @@ from pathlib import Path
 from tests.fixtures.conda import NoPackage
 from tools.bench.document import BENCHMARKS, wait_until_quiet
 from tools.bench.jobs.rounds import run_round
-from tools.bench.jobs.section import JobResults, describe_run, format_headline, format_section
+from tools.bench.jobs.section import JobResults, describe_run, format_section, list_readme_rows
 from tools.bench.jobs.systems import SYSTEMS
-from tools.bench.peers.document import README
 from tools.bench.peers.environment import install_peers, install_redis
 from tools.bench.peers.network import NoNamespace, leave_network
+from tools.bench.readme_table import write_rows
 from tools.generate.sections import write_sections
 
 QUIET_WAIT_S = 9
@@ -55,8 +55,8 @@ def main(options: argparse.Namespace) -> None:
     # Another program may have started during the run.
     if writes and wait_until_quiet(QUIET_WAIT_S):
         write_sections({"jobs": section}, BENCHMARKS)
-        write_sections({"jobs": format_headline(results)}, README)
-        print("wrote the section to docs/choose/benchmarks.md, and its headline to README.md", file=sys.stderr)
+        write_rows("Jobs", list_readme_rows(results))
+        print("wrote the section to docs/choose/benchmarks.md, and its rows to README.md", file=sys.stderr)
 
 
 if __name__ == "__main__":

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import textwrap
 import time
 from dataclasses import dataclass, field
 from importlib.metadata import version
@@ -21,6 +20,7 @@ from tools.bench.peers.machine import (
 )
 from tools.bench.peers.results import GROUPS, Results
 from tools.bench.peers.tables import format_facts
+from tools.bench.readme_table import Systems
 
 NAMES = {
     "postgres": "Loom on Postgres",
@@ -32,7 +32,8 @@ NAMES = {
 }
 PEERS = ("celery", "procrastinate", "dbos", "pgqueuer")
 TITLES = {"job": "One job", "process": "One job in a process"}
-OF_SHAPE = {"job": "in threads", "process": "in processes", "drain": "for a backlog with default settings"}
+OF_SHAPE = {"job": "in threads", "process": "in processes", "drain": "a backlog, with default settings"}
+IN_README = Systems(forms=("loom", "postgres"), peers={peer: NAMES[peer] for peer in PEERS})
 YARDSTICKS = {"job": "procrastinate", "process": "celery"}
 """The system by whose rate the table of a shape divides all rates."""
 
@@ -76,19 +77,17 @@ def format_section(results: JobResults) -> str:
     return "\n\n".join([*parts, format_facts(results)])
 
 
-def format_headline(results: JobResults) -> str:
-    """Return the README's sentences about a run of all systems, with Loom's worst ratio."""
-    own = {each.shape: each.rate for each in results.throughput if each.system == "postgres"}
-    others = [each for each in results.throughput if each.system not in ("postgres", "loom")]
-    ratios = ", ".join(
-        f"{own['job'] / each.rate:.2f} times {NAMES[each.system]}'s" for each in others if each.shape == "job"
-    )
-    best = max(others, key=lambda each: each.rate / own[each.shape])
-    text = (
-        f"On Postgres without services, Loom's rate of jobs was {ratios}. Loom's worst rate of jobs was"
-        f" {OF_SHAPE[best.shape]}, where {NAMES[best.system]} was {best.rate / own[best.shape]:.1f} times as fast."
-    )
-    return textwrap.fill(text, 120)
+def list_readme_rows(results: JobResults) -> list[list[str]]:
+    """Return the jobs in threads, and Loom's worst shape if that is another one."""
+    shapes = {
+        title: {each.system: each.rate for each in results.throughput if each.shape == shape}
+        for shape, title in OF_SHAPE.items()
+    }
+    usual, worst = OF_SHAPE["job"], IN_README.choose_worst(shapes)
+    rows = [IN_README.format_row(f"Jobs, Loom's worst: {worst}", shapes[worst])]
+    if worst != usual:
+        rows.insert(0, IN_README.format_row(f"Jobs: {usual}", shapes[usual]))
+    return rows
 
 
 def _format_latencies(results: Results) -> str:

@@ -1,6 +1,6 @@
 """Writes results to docs/benchmarks.json, and from there into the tables and plots of docs/choose/benchmarks.md.
 
-The README gets the page's headline, if it has a section for that.
+The README's table gets its rows about workflows.
 `python -m tools.bench.peers.document` writes the tables and plots again, without a run.
 """
 
@@ -15,14 +15,14 @@ from tools.bench.document import BENCHMARKS
 from tools.bench.peers.databases import DATABASES, LOCAL
 from tools.bench.peers.plots import draw_costs, draw_latencies, draw_rates
 from tools.bench.peers.ranks import format_ranks
-from tools.bench.peers.ratios import format_headline, format_ratios
+from tools.bench.peers.ratios import format_headline, format_ratios, list_readme_rows
 from tools.bench.peers.results import Results
 from tools.bench.peers.tables import format_facts, format_latencies, format_shapes
+from tools.bench.readme_table import README, write_rows
 from tools.generate.sections import write_sections
 
 KEPT = ROOT / "docs" / "benchmarks.json"
 IMAGES = ROOT / "docs" / "images"
-README = ROOT / "README.md"
 PLOTS = {"rates": draw_rates, "costs": draw_costs, "latencies": draw_latencies}
 _RESULTS = TypeAdapter(Results)
 
@@ -36,10 +36,8 @@ def keep(results: Results) -> None:
 def update_document(page: Path = BENCHMARKS, readme: Path = README, images: Path = IMAGES) -> None:
     """Write the tables and plots of the results that were kept."""
     results = _RESULTS.validate_json(KEPT.read_bytes())
-    sections = format_sections(results)
-    write_sections(sections, page)
-    if "<!-- generated: headline -->" in readme.read_text():
-        write_sections({"headline": sections["headline"]}, readme)
+    write_sections(format_sections(results), page)
+    write_rows("Workflows", list_readme_rows(results), readme)
     for name, draw in PLOTS.items():
         (images / f"benchmarks-{name}.svg").write_text(draw(results))
 

@@ -8,11 +8,16 @@ from collections.abc import Iterator, Mapping
 from tools.bench.document import format_table
 from tools.bench.peers.results import Results
 from tools.bench.peers.tables import HEADLINE, LONG_SHAPES, NAMES, SHAPES
+from tools.bench.readme_table import Systems
 
 FORMS = {"loom": "As services", "embedded": "Embedded"}
 """The forms of Loom, with the words that begin a sentence about them."""
 
 IN_HEADLINE = {**NAMES, "temporal": "Temporal's development server"}  # the README has no list of caveats
+IN_README = Systems(
+    forms=("loom", "embedded"),
+    peers={peer: IN_HEADLINE[peer] for peer in ("restate", "absurd", "dbos", "temporal")},  # a queue runs no workflow
+)
 LINE = 120
 
 RATES = {
@@ -75,6 +80,23 @@ def format_headline(results: Results) -> str:
     return textwrap.fill(f"{opening}{ours} On the same {cores}, the other systems reached: {theirs}. {loss}", LINE)
 
 
+def list_readme_rows(results: Results) -> list[list[str]]:
+    """Return the headline's shape, three steps on a distant Postgres, and Loom's worst shape."""
+    shapes = {title: _read_rates(results, shape) for shape, title in (SHAPES | LONG_SHAPES).items()}
+    worst = IN_README.choose_worst(shapes)
+    distant = _read_rates(results.elsewhere.get("distant", Results(facts={})), "three")
+    rows = {
+        f"Workflows: {_lower(SHAPES[HEADLINE])}": shapes[SHAPES[HEADLINE]],
+        "Workflows: three empty steps, on a distant Postgres": distant,
+        f"Workflows, Loom's worst: {_lower(worst)}": shapes[worst],
+    }
+    return [IN_README.format_row(title, rates) for title, rates in rows.items() if rates]
+
+
+def _lower(title: str) -> str:
+    return title[0].lower() + title[1:]
+
+
 def _describe_worst_shape(results: Results, form: str) -> str:
     """Return a sentence about the shape in which a peer is furthest ahead of this form. Empty if none is ahead."""
     leads = (
@@ -83,8 +105,7 @@ def _describe_worst_shape(results: Results, form: str) -> str:
         if each.system not in FORMS and (own := results.locate_throughput(form, each.workers, each.shape))
     )
     lead, peer, shape = max(each for each in leads if each[1] != "pgqueuer")  # a queue runs no workflow
-    title = (SHAPES | LONG_SHAPES)[shape]
-    title = title[0].lower() + title[1:]
+    title = _lower((SHAPES | LONG_SHAPES)[shape])
     return f"Loom's worst rate was {title}, where {IN_HEADLINE[peer]} was {lead:.1f} times as fast." if lead > 1 else ""
 
 

@@ -3,9 +3,10 @@ import pytest
 from tools.bench import document, shards, sizes
 from tools.bench.document import BENCHMARKS, SIZING, format_range, wait_until_quiet
 from tools.bench.growth import retention
-from tools.bench.peers.document import IMAGES, README, update_document
+from tools.bench.peers.document import IMAGES, update_document
+from tools.bench.readme_table import README, write_rows
 from tools.bench.targets.measurements import Bench
-from tools.generate.sections import replace_sections, write_sections
+from tools.generate.sections import read_section, replace_sections, write_sections
 
 
 def test_a_run_replaces_only_its_own_sections(tmp_path) -> None:
@@ -45,16 +46,19 @@ def test_only_a_single_round_is_one_number():
     assert format_range([3, 1, 2], str) == "1 to 3"
 
 
-def test_a_readme_gets_the_headline_of_the_page(tmp_path):
-    """Both come from the same run."""
-    page, readme = tmp_path / "benchmarks.md", tmp_path / "README.md"
-    page.write_text(BENCHMARKS.read_text())
-    readme.write_text("<!-- generated: headline -->\noutdated\n<!-- end -->\n")
-    (tmp_path / "images").mkdir()
+def test_each_benchmark_replaces_only_its_own_rows_of_the_readme(tmp_path):
+    """Workflows and jobs have separate runs, and the workflows stay first."""
+    readme = tmp_path / "README.md"
+    readme.write_text("<!-- generated: rates -->\n<!-- end -->\n")
 
-    update_document(page, readme, tmp_path / "images")
+    write_rows("Jobs", [["Jobs: kept", "1", "", "a 2"]], readme)
+    write_rows("Workflows", [["Workflows: old", "3", "4", "b 5"]], readme)
+    write_rows("Workflows", [["Workflows: new", "6", "7", "b 8"]], readme)
 
-    assert readme.read_text() in page.read_text()
+    assert read_section("rates", readme).splitlines()[2:] == [
+        "| Workflows: new | 6 | 7 | b 8 |",
+        "| Jobs: kept | 1 |  | a 2 |",
+    ]
 
 
 def test_the_benchmarks_of_sizes_write_every_section_of_their_page():

@@ -1,6 +1,6 @@
 """The ratios between Loom and other systems, and the headline."""
 
-from tools.bench.peers.ratios import format_headline, format_ratios
+from tools.bench.peers.ratios import format_headline, format_ratios, list_readme_rows
 from tools.bench.peers.results import Results
 
 
@@ -74,3 +74,16 @@ def test_headline_has_the_rates_with_an_order():
 
     assert "pass an order of 2 KB as pydantic models. As services, Loom ran 90 workflows a second." in headline
     assert "reached: DBOS 80." in headline
+
+
+def test_the_readme_has_a_distant_postgres_and_the_worst_shape_of_either_form():
+    """A queue runs no workflow, so its lead doesn't count."""
+    results = with_rates(loom=200, embedded=200, restate=300, pgqueuer=9000)
+    for system, rate in {"loom": 2, "embedded": 0.5, "dbos": 1, "restate": 2}.items():
+        results.throughput_of(system, 1, "fanout").add(rate, {})
+    results.elsewhere["distant"] = with_rates(loom=90, embedded=80, dbos=70)
+
+    assert list_readme_rows(results) == [
+        ["Workflows: three empty steps, on a distant Postgres", "90", "80", "DBOS 70"],
+        ["Workflows, Loom's worst: a parent with 500 children", "2.0", "0.50", "Restate 2.0, DBOS 1.0"],
+    ]
