@@ -68,6 +68,7 @@ async def test_conformance_counts_cases_that_a_url_cannot_reach_separately(
 
     assert result.exit == 0
     assert "suite/lacks_a_hook  not reachable  no test hook" in result.out
+    assert "no case has failed" in result.err
     assert result.out.splitlines()[-1] == f"http://127.0.0.1:7300 1/2, 1 not reachable, port version {PORT_VERSION}"
 
 

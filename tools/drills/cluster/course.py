@@ -67,7 +67,7 @@ class Course:
         if "Hello, world!" not in output:
             raise Unexpected(f"helm test ran no workflow: {output}")
         (counts,) = re.findall(r"event-store:7300 (\d+/\d+)", output)
-        self._say(f"helm test: a workflow ended, {counts} cases of the contract hold")
+        self._say(f"helm test: a workflow ended, {counts} cases of the contract hold, and none has failed")
 
     def run_from_outside(self, folder: Path) -> None:
         """Run the demo's parent with a worker on this machine, and find its trace in the cluster's Jaeger."""

@@ -111,6 +111,9 @@ def _print_report(output: Output, report: Report) -> None:
         output.result(
             form, TableBlock(("case", "outcome", "why"), tuple((id, how, _first_line(why)) for id, how, why in rows))
         )
+    if report.not_reachable and not report.failed and not output.json:
+        # Operators read "39/40" in the output of `helm test`, and would look for a fault.
+        output.say("loom: no case has failed; those that are not reachable can't run here, which is no fault")
     output.value(form, f"{report.line}, port version {report.port_version}")
 
 
