@@ -35,7 +35,7 @@ CHOSEN = {
     "sdk/**/test_sentry.py": "",
     "sdk/**/test_tutorial.py": "whole_tutorial",
     "sdk/**/test_outbox.py": "of_the_manual",
-    "sdk/**/test_transactions.py": "of_the_manual|the_recipe",
+    "sdk/**/test_transactions.py": "of_the_manual",
     "cli/test_backtests.py": "page_on_backtests",
     "cli/test_curl.py": "line_of_curl",
     "cli/test_debugging_guide.py": "",

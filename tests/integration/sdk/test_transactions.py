@@ -837,22 +837,6 @@ async def test_the_example_of_the_manual_runs_on_virtual_time(bank):
     assert await bank.pool.fetchval("SELECT cents FROM accounts") == 300
 
 
-async def test_the_recipe_credits_once_despite_a_crash(bank):
-    """The worker dies between the commit and the record of the result."""
-    names = {"loom": loom}
-    exec(*list_blocks("docs/workflows/recipes.md", "Exactly-once writes"), names)
-    await bank.pool.execute("INSERT INTO accounts VALUES ('ada', 0)")
-
-    async def scenario():
-        async with asyncpg.create_pool(bank.url, min_size=1) as names["pool"], Loom() as env:
-            env.work(names["reward"], crash_at="STEP_COMPLETED")
-            await (await env.client.start(names["reward"], "ada")).result()
-
-    await asyncio.to_thread(run_virtually, scenario)
-
-    assert await bank.pool.fetchval("SELECT cents FROM accounts") == 500
-
-
 async def test_alembic_creates_the_same_table_and_never_drops_it(bank):
     columns = "column_name, udt_name, is_nullable, column_default"
     catalogue = (

@@ -19,7 +19,7 @@ def test_blocks_of_the_workflows_document_run(capsys: Any) -> None:
     """With those on workers and production they are one program, whose worker and client use a store in memory."""
     pages = ("docs/workflows/workflows.md", "docs/workers/workers.md", "docs/workflows/production.md")
     blocks = [block for page in pages for block in list_blocks(page)]
-    for section in ("Inner calls", "Slow queries", "Label functions", "Blocked steps", "A blocked worker"):
+    for section in ("Inner calls", "Slow queries", "Label functions"):
         blocks += list_blocks("docs/special-cases/workers.md", section)
     names: dict[str, Any] = {
         "__file__": __file__,

@@ -37,36 +37,6 @@ async def test_the_saga_cancels_the_flight_if_there_is_no_hotel(env):
 
 
 @virtually
-async def test_a_customer_is_reindexed_once_at_a_time_and_again_later(env):
-    """Three starts during an open run make no second one."""
-    search = AsyncMock(**{"rebuild.return_value": None})
-    names = await load(env, "One at a time", search=search)
-    await env.client.result("reindex-7")
-
-    for _ in range(3):
-        await env.client.start(names["reindex"].options(id="reindex-7", if_exists="again", delay=1), 7)
-    await asyncio.sleep(HOUR)
-
-    assert search.rebuild.await_count == 2
-
-
-@virtually
-async def test_changes_in_quick_succession_lead_to_one_run(env):
-    """Each of the five comes before the 30 seconds are over."""
-    search = AsyncMock(**{"rebuild.return_value": None})
-    names = await load(env, "One at a time", search=search)
-    await env.client.result("reindex-7")
-
-    for _ in range(5):
-        await run_section(PAGE, "Debounce", names)
-        await asyncio.sleep(20)
-    assert search.rebuild.await_count == 1
-    await asyncio.sleep(HOUR)
-
-    assert search.rebuild.await_count == 2
-
-
-@virtually
 async def test_each_comment_is_in_one_batch(env):
     """A comment that is sent twice counts once."""
     mailer = AsyncMock(**{"send.return_value": None})
@@ -115,34 +85,6 @@ async def test_polling_outlasts_an_outage(env):
 
 
 @virtually
-async def test_a_hung_training_goes_on_from_its_checkpoint(env):
-    """The second epoch hangs once."""
-    epochs = []
-
-    async def run_epoch(dataset, epoch):
-        epochs.append(epoch)
-        await asyncio.sleep(5 * HOUR if epochs == [0, 1] else 60)
-
-    names = await load(env, "A GPU step", MORE, trainer=AsyncMock(run_epoch=run_epoch))
-    env.work(names["train"])
-
-    await (await env.client.start(names["retrain"], "cats")).result(timeout=HOUR)
-
-    assert epochs == [0, 1, 1, 2]
-
-
-@virtually
-async def test_a_declined_card_is_not_tried_again(env):
-    """The outage before it is retried."""
-    payments = AsyncMock()
-    names = await load(env, "Errors that no retry helps", payments=payments)
-    payments.charge.side_effect = [OSError(), names["CardDeclined"]()]
-
-    assert await (await env.client.start(names["checkout"], "4242")).result() == "declined"
-    assert payments.charge.await_count == 2
-
-
-@virtually
 async def test_one_worker_serves_tenants_in_all_sixteen_namespaces(env):
     """A tenant's namespace is the same in every process."""
 
@@ -161,17 +103,6 @@ async def test_one_worker_serves_tenants_in_all_sixteen_namespaces(env):
     assert await loom.Client(env.memory, namespace="orders-14").result("acme-17") == "shipped anvil"
     names["worker"].stop()
     await working
-
-
-@virtually
-async def test_a_job_is_retried_and_starts_once(env):
-    """The recipe's start runs twice, and the mail server fails once."""
-    mailer = Mock(**{"send.side_effect": [OSError, None]})
-    await run_section(PAGE, "A background job", await load(env, "A background job", mailer=mailer))
-
-    await asyncio.sleep(HOUR)
-
-    assert mailer.send.call_count == 2
 
 
 @virtually

@@ -373,15 +373,18 @@ async def test_an_approval_is_open_before_the_reply_that_tells_of_it(env):
 
 @scene
 async def test_the_programs_in_the_manual_run(env):
-    """docs/workflows/approvals.md: its two workflows, and its test."""
+    """docs/workflows/approvals.md: its workflows for an approval and for requests."""
     names = {"__name__": __name__}
     for block in re.findall(
         r"```python\n(.*?)```", (ROOT / "docs/workflows/approvals.md").read_text("utf-8"), re.DOTALL
     ):
         if "async def " in block:
             exec(block, names)
-    env.work(names["cart"])
+    env.work(names["cart"], names["refund"])
+    execution = await env.client.start(names["refund"], "A-17", 900)
+    await env.until(execution.id, "parked")
 
-    await names["test_a_refund_needs_a_decision"](env)
+    await execution.decide("refund", True)
 
+    assert await execution.result() == "refunded"
     assert await env.client.ask("cart-7", "add-item", names["Item"]("tea", 450), start=names["cart"]) == 450
