@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import json
 from typing import Any
 
 from loom.client.conditional import resume_under_fence
@@ -14,7 +15,7 @@ from loom.stores.event_store import EventStore
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently
 from loom_conformance.harness import Execution, Harness
-from loom_conformance.waits import child, message, timer
+from loom_conformance.waits import child, message, operator, timer
 
 SUITE = Suite("rivals")
 RIVALS = 8
@@ -155,6 +156,17 @@ async def three_crashed_acquirers_make_a_resume_contended(harness: Harness) -> N
     await resume_under_fence(store, execution.ref, execution.park_seq, answer)
 
     check_equal((await execution.kinds())[-1], "EXECUTION_RESUMED")
+
+
+@SUITE.case
+async def an_acquirer_answers_for_the_operator(harness: Harness) -> None:
+    """Workers and timelines read `by`, so it must not depend on whether the operator's tool has acquired the park."""
+    wait = operator()
+    execution = await harness.start_parked(wait)
+
+    await execution.resume(wait.id, credential=await execution.acquire())
+
+    check_equal(json.loads((await execution.log())[-1].payload)["by"], "operator")
 
 
 @SUITE.case

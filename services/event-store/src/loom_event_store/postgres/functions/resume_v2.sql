@@ -32,7 +32,7 @@ BEGIN
         SELECT given.*, h::heads AS before, form,
                CASE WHEN given.token IS NOT NULL OR unfenced THEN h.token ELSE next_token(h.token, generation) END
                    AS fence,
-               CASE WHEN given.token IS NULL AND (wait IS NULL OR form ? 'operator') THEN 'operator' ELSE 'resume' END
+               CASE WHEN form ? 'operator' OR given.token IS NULL AND wait IS NULL THEN 'operator' ELSE 'resume' END
                    AS whose
           FROM unnest(free_heads, p_calls) WITH ORDINALITY AS given (head)
          CROSS JOIN LATERAL (SELECT * FROM heads WHERE head = given.head LIMIT 1) AS h
