@@ -8,7 +8,8 @@ import pytest
 
 from loom_event_store.sqlite.statements import STATEMENTS
 from loom_servicekit.database.tables import Statement
-from tests.fixtures.agreement import SCRIPTS, why_differs
+from tests.fixtures.agreement import why_sqlite_differs
+from tests.fixtures.scripts import SCRIPTS
 
 
 def _to_positional(text: str, statement: Statement) -> str:
@@ -46,6 +47,6 @@ async def test_random_scripts_detect_each_broken_sqlite_query(
     monkeypatch.setitem(STATEMENTS, query, replace(statement, text=statement.text.replace(right, wrong)))
 
     for seed in range(16 * SCRIPTS):
-        if await why_differs(seed, tmp_path / f"{seed}.db"):
+        if await why_sqlite_differs(seed, tmp_path / f"{seed}.db"):
             return
     pytest.fail(f"no script noticed the fault in {query}")
