@@ -15,6 +15,8 @@ from loom.worker.commands import snapshots
 from loom.worker.commands.commands import Command, Commands
 from loom.worker.commands.debts import Debts
 from loom.worker.event_log import owned_log
+from loom.worker.run.owned_execution import OwnedExecution
+from loom.worker.warm import Warm
 from loom.worker.workflow_state import WorkflowState
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 
@@ -118,6 +120,40 @@ def test_dropped_values_are_freed(source):
         gc.enable()
 
 
+@dataclass(eq=False)
+class Cart:
+    """A value with columns, unlike a Batch."""
+
+    rows: list[int]
+
+
+@loom.step
+async def price(cart: Cart) -> None:
+    pass
+
+
+def test_a_cached_execution_keeps_no_argument_of_its_last_step():
+    @loom.workflow
+    async def job(ctx):
+        ALIVE.add(cart := Cart([1]))
+        await price(cart)
+        del cart
+        await ctx.receive("end")
+
+    async def play():
+        async with Loom() as env:
+            worker = env.work(job, warm=Warm(events_min=0, age_ms=None))
+            await env.client.start(job.options(id="w"))
+            await env.until("w", "parked")
+            gc.collect()
+
+            assert len(worker.cache) == 1
+            assert len(ALIVE) == 0
+
+    ALIVE.clear()
+    run_virtually(play)
+
+
 def test_a_future_a_handle_and_a_key_keep_their_results():
     async def work(ctx):
         step, child = load(), await ctx.start_child(loader)
@@ -213,6 +249,12 @@ MUTANTS = {
         "self.timeout is not None",
         "False",
         freeing("message with a timeout"),
+    ),
+    "the cache keeps the last arguments": (
+        OwnedExecution.keep_warm,
+        "recent_arguments.clear()",
+        "recent_arguments",
+        lambda _: test_a_cached_execution_keeps_no_argument_of_its_last_step(),
     ),
     "a final step keeps its undo": (Debts.apply_changes, "DebtState.FINAL,", "None,", freeing("final step")),
     "a child's result stays": (WorkflowState.hand_over, "key in self.own_keys", "False", freeing("child")),

@@ -101,6 +101,7 @@ class OwnedExecution:
         own = self.log.credential
         self.is_kept = True
         self.instance.offer_again()
+        self.instance.commands.recent_arguments.clear()  # the cache only counts the bytes of the log
         warm = WarmExecution(
             workflow=self.workflow,
             instance=self.instance,
