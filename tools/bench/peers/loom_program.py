@@ -172,6 +172,14 @@ async def models(ctx: loom.Context, id: str) -> None:
 
 
 @loom.workflow
+async def status(ctx: loom.Context, id: str) -> None:
+    """Run three steps, each with a status."""
+    for point in ("first", "second", "third"):
+        ctx.set_status(point)
+        await leave_mark(id, point)
+
+
+@loom.workflow
 async def budget(ctx: loom.Context, id: str) -> None:
     """Run three steps on a budget that all workflows share, each with a status."""
     ctx.budget(1_000_000, "usd", name="tenant", key="acme")
@@ -185,6 +193,7 @@ WORKFLOWS = {
     for each in (
         three,
         strict,
+        status,
         budget,
         order,
         models,
