@@ -184,8 +184,17 @@ async def three_with_undos(ctx):
         await book.options(undo=book)()
 
 
+@loom.workflow
+async def three_with_statuses(ctx):
+    """Set a status before each step, and one at the end."""
+    for number in range(3):
+        ctx.set_status(number)
+        await book()
+    ctx.set_status("done")
+
+
 @pytest.mark.exhaustive(every=3)
-@pytest.mark.parametrize("workflow", [three, three_with_undos], ids=["plain", "undos"])
+@pytest.mark.parametrize("workflow", [three, three_with_undos, three_with_statuses], ids=["plain", "undos", "statuses"])
 async def test_three_steps_need_six_statements(quiet, statements, workflow):
     """They are five commits, and the read of the result."""
     assert await quiet.count_least(workflow, statements.__len__, 6) == 6, statements[-10:]

@@ -10,7 +10,7 @@ from loom.ids import Credential, Incarnation, Token
 from loom.kernel import calls as c
 from loom.kernel.model import parks
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.records import NewTranscript
+from loom.kernel.model.records import NewMeta, NewTranscript
 from loom.kernel.model.store_limits import Limits
 from loom_event_store.postgres import coverage
 from loom_event_store.postgres.appends import prepare_append
@@ -43,6 +43,7 @@ CALLS = [
         **OWNED, children=(c.NewChild(**NEW, child_key="k"),), events=WORK, claim=c.ChildClaim(**GRANT, replay=8)
     ),
     c.Append(**OWNED, batch_id="b", events=WORK),
+    c.Append(**OWNED, batch_id="b", events=WORK, set_meta=NewMeta(state="busy")),
     c.Append(**OWNED, batch_id="b", events=(NewEvent(kind="MESSAGE_CONSUMED", message_id="m", wait="w"),)),
     c.Append(**OWNED, batch_id="b", events=(*WORK, NewEvent(kind="MESSAGE_CONSUMED", message_id="m", wait="w"))),
     c.Append(**OWNED, batch_id="b", events=(NewEvent(kind="CHILD_OUTCOME", child_key="k", wait="w"),)),

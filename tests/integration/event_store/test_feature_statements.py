@@ -148,7 +148,7 @@ async def listener(ctx):
 
 @loom.workflow
 async def child_with_status(ctx):
-    """End with a status, so that no SQL function writes the edge."""
+    """End with a status."""
     await work()
     set_status(ctx)
 
@@ -211,8 +211,8 @@ feature("once", 3, lambda ctx: pay())
 feature("undo", 1, step_with(undo=work))
 feature("saga", 1, run_saga)
 feature("timeout of a block", 1, run_in_time)
-feature("set_status", 2, before_step(set_status))
-feature("tag", 2, before_step(lambda ctx: ctx.tag(str(ctx.uuid()))))
+feature("set_status", 1, before_step(set_status))
+feature("tag", 1, before_step(lambda ctx: ctx.tag(str(ctx.uuid()))))
 feature("patched", 2, before_step(lambda ctx: ctx.patched(str(ctx.uuid()))))
 feature("report", 4, lambda ctx: report())
 feature("checkpoint", 4, lambda ctx: save())
@@ -236,7 +236,7 @@ feature(
     "approval", 11, lambda ctx: ctx.approval("ok"), lambda execution, wait: execution.decide(wait.message.key, True)
 )
 feature("run_child", 5, lambda ctx: ctx.run_child(child))
-feature("run_child with a status", 6, lambda ctx: ctx.run_child(child_with_status))
+feature("run_child with a status", 5, lambda ctx: ctx.run_child(child_with_status))
 feature("map", ITEMS, map_with())
 feature("map with a rate", 2 * ITEMS, map_with(rate=RATE()))
 feature("map with a cost", 3 * ITEMS, map_with(rate=RATE(cost=lambda: 2)))

@@ -1,11 +1,11 @@
-"""The SQL functions of local children and early inputs: the contract notices the loss of each guard."""
+"""The SQL functions of local children, early inputs and metas: the contract notices the loss of each guard."""
 
 from importlib.resources import files
 
 import asyncpg
 import pytest
 
-from loom_conformance import Subject, early_inputs
+from loom_conformance import Subject, early_inputs, records
 from loom_conformance import local_children as cases
 from loom_conformance.checks import Broken
 from loom_conformance.harness import Harness
@@ -13,7 +13,7 @@ from loom_event_store.postgres.store import PostgresEventStore
 from tests.fixtures.event_stores import migrated_database
 
 FUNCTIONS = files("loom_event_store.postgres") / "functions"
-FILES = ("take_outcomes_v1.sql", "with_local_children_v1.sql", "with_early_inputs_v1.sql")
+FILES = ("take_outcomes_v1.sql", "with_local_children_v1.sql", "with_early_inputs_v1.sql", "with_metas_v1.sql")
 SOURCE = "".join((FUNCTIONS / name).read_text() for name in FILES)
 NO_HOOK = object()  # lets a case switch a gate
 GUARDS = {
@@ -34,12 +34,25 @@ GUARDS = {
     "e.consumed_at_seq IS NULL": early_inputs.an_input_is_consumed_once,
     "written.payload = expected": early_inputs.a_forged_input_is_refused,
     "written.types IS NOT DISTINCT FROM copied.types": early_inputs.a_forged_input_is_refused,
+    "ordinality = ANY (made)": records.a_retried_or_refused_append_writes_no_meta,
 }
+MERGES = {
+    "stored.version, 0": "0",
+    "stored.meta, ": "",
+    "stored.tags, ": "",
+    ", stored.state": "",
+    "stored.state), '')": "stored.state), 'no state')",
+    "excluded.fence": "metas.fence",
+}
+MUTANTS = [
+    *(pytest.param(case, guard, " true", id=guard) for guard, case in GUARDS.items()),
+    *(pytest.param(records.the_meta_of_an_append_keeps_what_it_leaves_out, *edit) for edit in MERGES.items()),
+]
 
 
 @pytest.mark.exhaustive(for_release=True)
-@pytest.mark.parametrize("guard", GUARDS)
-async def test_each_guard_is_needed(postgres, guard):
+@pytest.mark.parametrize(("case", "guard", "wrong"), MUTANTS)
+async def test_each_guard_is_needed(postgres, case, guard, wrong):
     """The case passes with the guard, and fails without it."""
 
     async def read_hints():
@@ -48,11 +61,11 @@ async def test_each_guard_is_needed(postgres, guard):
     async with migrated_database(postgres) as database:
         owner, store = await asyncpg.connect(database.owner), await PostgresEventStore.open(database.application)
         subject = Subject(name="postgres", store=store, read_hints=read_hints, hook=NO_HOOK)
-        await GUARDS[guard](Harness(subject, "whole"))
+        await case(Harness(subject, "whole"))
 
-        await owner.execute(SOURCE.replace(guard, " true"))
+        await owner.execute(SOURCE.replace(guard, wrong))
 
         with pytest.raises(Broken):
-            await GUARDS[guard](Harness(subject, "broken"))
+            await case(Harness(subject, "broken"))
         await store.close()
         await owner.close()

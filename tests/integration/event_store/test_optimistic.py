@@ -11,12 +11,15 @@ import asyncpg
 import pytest
 import pytest_asyncio
 
-from loom.errors import FleetBehind, Stale
+from loom.errors import Busy, FleetBehind, Stale
 from loom.kernel import calls as c
 from loom.kernel.model.budget_waits import HINT_KIND, Demand
 from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.records import NewMeta
-from loom_conformance.harness import Harness, mint_budget
+from loom_conformance.harness import Harness, event, mint_budget
+from loom_conformance.waits import message
+from loom_event_store.postgres import writes
+from loom_event_store.postgres.batches import BYTES_MAX
 from loom_event_store.postgres.optimistic import decisions, groups
 from loom_event_store.postgres.optimistic.groups import OptimisticCalls
 from loom_event_store.postgres.optimistic.reads import Read
@@ -280,6 +283,34 @@ async def a_group_reserves_no_more_than_the_budget(stage):
     assert await stage.group(owners[0].budgets[0], *(each.reserve("4") for each in owners)) == [True, True, False]
 
 
+@race(
+    first_balance_written=(writes, "_join_budgets", "later.row", "earlier.row"),
+    reservation_lost=(writes, "_join_budgets", "earlier.reserved + ", ""),
+    settlement_lost=(writes, "_join_budgets", "earlier.settled + ", ""),
+    head_lost=(decisions, "encode_group", '"rows": heads', '"rows": heads[:1]'),
+)
+async def a_group_writes_the_rows_of_all_members(stage):
+    """I73: they share one write of their budget, and one of their heads."""
+    owners = await stage.share_budget(4)
+    settlers, reservers = owners[:2], owners[2:]
+    budget = owners[0].budgets[0]
+    for owner in settlers:
+        await owner.reserve("2")
+
+    appends = [each.append("note", settlements=each.list_settlements("1")) for each in settlers]
+    await stage.group(budget, *appends, *(each.reserve("3") for each in reservers))
+
+    (state,) = (await stage.store.ask(c.ListBudgets(namespace=stage.namespace, budget_id=budget.id))).items
+    assert state.spent == "2"
+    assert state.reserved == "6"
+    rows = "SELECT incarnation FROM event_store.reservations WHERE budget_id = $1"
+    assert {row[0] for row in await stage.connection.fetch(rows, budget.id)} == {
+        each.ref.incarnation for each in reservers
+    }
+    for owner in settlers:
+        assert (await owner.head()).last_seq == 2
+
+
 @race(rate_not_passed_on=(Snapshot, "apply", 'Read("rate"', 'Read("lost"'))
 async def a_group_books_different_turns(stage):
     """I69: the first call goes alone, and the others wait together."""
@@ -306,7 +337,7 @@ async def a_group_writes_an_edge_once(stage):
         await check_both_writes(parent)
 
 
-@race(execution_twice=(OptimisticCalls, "_start_group", "chosen[entry.member.call.execution_id]", "chosen[entry]"))
+@race(execution_twice=(OptimisticCalls, "_start_group", "call.execution_id not in ids", "entry is not first"))
 async def a_group_writes_a_head_once(stage):
     """The second declaration must keep the budget of the first."""
     owner, shared = await stage.start_owned(), replace(mint_budget(), name="a")
@@ -344,7 +375,7 @@ async def a_stale_or_damaged_member_fails_alone(stage):
 
 
 @race(
-    cancel_shared=(OptimisticCalls, "_make_in_turn", "asyncio.wait([", "asyncio.gather(*["),
+    cancel_shared=(OptimisticCalls, "_join_in_turn", "asyncio.wait([", "asyncio.gather(*["),
 )
 async def a_group_outlives_its_first_caller(stage):
     """H37."""
@@ -357,16 +388,23 @@ async def a_group_outlives_its_first_caller(stage):
     assert (await asyncio.gather(*tasks, return_exceptions=True))[1] is True
 
 
-@race(written_but_busy=(OptimisticCalls, "_make_in_turn", "if entry.group is None:", "if True:"))
+@race(
+    written_but_failed=(OptimisticCalls, "_join_in_turn", "if entry.group is None:  # otherwise", "if True:  #"),
+    members_leave_singly=(OptimisticCalls, "_join_in_turn", "other.wait.reschedule(0)", "pass"),
+)
 async def a_member_whose_turn_never_comes_gets_its_response(stage):
-    """Busy would mean that nothing was written."""
+    """An error would mean that nothing was written."""
     first, second = await stage.share_budget(2)
     own = mint_budget()
     await second.declare(own)
 
     async with stage.store._lock.take([f"{stage.namespace}/{own.id}"]):
-        with patch.object(stage.store._lock, "_wait_s", 0.2):
-            assert await stage.group(first.budgets[0], first.reserve(), second.reserve()) == [True, True]
+        with patch.object(stage.store._lock, "_wait_s", None):
+            tasks = await stage.enlist(first.budgets[0], first.reserve(), second.reserve())
+            _, waiting = await asyncio.wait(tasks, timeout=stage.patience_s)
+
+    assert await asyncio.gather(*tasks, return_exceptions=True) == [True, True]
+    assert not waiting
 
 
 @race(trace_shared=(decisions, "_decide_all", "call, contexts)", "call, group[0].contexts)"))
@@ -407,6 +445,81 @@ async def a_group_that_loses_a_race_still_shares_its_commit(stage):
 
     commits = "SELECT count(DISTINCT xmin::text) FROM event_store.reservations WHERE budget_id = $1"
     assert await stage.connection.fetchval(commits, winner.budgets[0].id) == 2
+
+
+# Groups of calls that arrive together.
+
+
+async def list_statements(*calls):
+    """Make the calls together, and return the names of the statements for single rows that they have sent."""
+    with patch.object(Statements, "first", autospec=True, side_effect=Statements.first) as sent:
+        await asyncio.gather(*calls)
+    return sorted(call.args[1] for call in sent.call_args_list)
+
+
+@race(nobody_arrives_together=(OptimisticCalls, "_join_at_once", "await asyncio.sleep(0)", "pass"))
+async def calls_without_a_function_share_two_statements(stage):
+    """These are a status, a report, a checkpoint or log lines, the end of such a step, and a status with a wait."""
+    owners = [await stage.start_owned() for _ in range(6)]
+    await owners[5].send("mail", message_id="m")
+
+    sent = await list_statements(
+        owners[0].set_meta(1),
+        owners[1].report("s", 0, "half"),
+        owners[2].put_transcript("checkpoint"),
+        owners[3].append("STEP_COMPLETED", end_reports=("s",), delete_transcripts=("checkpoint",)),
+        owners[4].park(message("mail"), set_meta=STATUS),
+        owners[5].append(event("MESSAGE_CONSUMED", message_id="m"), set_meta=STATUS),
+    )
+
+    assert sent == ["read_rows", "write_if_same"]
+
+
+@race(namespaces_mixed=(OptimisticCalls, "_join_at_once", ", entry.member.call.namespace", ","))
+async def each_namespace_has_its_own_group(stage):
+    """A statement only reads one namespace, so the other call would be decided under locks."""
+    elsewhere = copy(stage)
+    elsewhere.namespace = "others"
+    here, there = await stage.start_owned(), await elsewhere.start_owned()
+
+    sent = await list_statements(here.set_meta(1), there.set_meta(1))
+
+    assert sent == ["read_rows", "read_rows", "write_if_same", "write_if_same"]
+
+
+@race(any_size_joins=(OptimisticCalls, "_start_group", " and grown <= BYTES_MAX", ""))
+async def a_large_checkpoint_delays_no_group(stage):
+    """It gets two statements of its own."""
+    small, large = await stage.start_owned(), await stage.start_owned()
+
+    sent = await list_statements(small.set_meta(1), large.put_transcript("checkpoint", bytes(BYTES_MAX + 1)))
+
+    assert sent.count("write_if_same") == 2
+
+
+@race(full_pool_asked_again=(OptimisticCalls, "_make_all", "if not has_begun:", "if False:"))
+async def a_group_waits_once_for_a_full_pool(stage):
+    """All its calls get Busy."""
+    owners = [await stage.start_owned() for _ in range(2)]
+
+    with patch.object(stage.store._database, "run", side_effect=Busy("the pool is full")) as run:
+        outcomes = await asyncio.gather(*(each.set_meta(1) for each in owners), return_exceptions=True)
+
+    assert list(map(type, outcomes)) == [Busy, Busy]
+    assert run.call_count == 1
+
+
+@race(cancel_reaches_the_group=(OptimisticCalls, "make", "asyncio.shield(entry.group)", "entry.group"))
+async def a_cancelled_member_leaves_its_group_running(stage):
+    """H37."""
+    first, second = await stage.start_owned(), await stage.start_owned()
+    tasks = [asyncio.create_task(each.set_meta(1)) for each in (first, second)]
+    for _ in range(2):  # one pass of the loop lists the calls, and the next one starts their group
+        await asyncio.sleep(0)
+
+    tasks[0].cancel()
+
+    assert (await asyncio.gather(*tasks, return_exceptions=True))[1] == 1
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")

@@ -10,7 +10,7 @@ from contextlib import asynccontextmanager
 from dataclasses import replace
 from random import Random
 from typing import Any
-from unittest.mock import AsyncMock, Mock
+from unittest.mock import AsyncMock, Mock, patch
 
 import asyncpg
 import pytest
@@ -644,6 +644,19 @@ async def test_read_park_needs_one_statement_for_all_children(
 
     assert len(park.edges) == len(keys)
     assert run == ["heads_with_edges"]
+
+
+async def test_reads_of_metas_share_one_statement(store: PostgresEventStore) -> None:
+    """A worker reads the status after each replay, so every wake of a workflow with a status pays for this."""
+    credential = await start_and_claim(store)
+    await store.ask(c.SetMeta(**NAME, credential=credential, state="busy"))
+
+    with patch.object(Statements, "all", autospec=True, side_effect=Statements.all) as sent:
+        own, missing = await asyncio.gather(store.ask(c.ReadMeta(**NAME)), store.ask(c.ReadMeta(**OTHER)))
+
+    assert own.state == "busy"
+    assert missing.version == 0
+    assert [call.args[1] for call in sent.call_args_list] == ["heads_with_metas"]
 
 
 async def test_concurrent_calls_acquire_a_leader_lease_once(store: PostgresEventStore) -> None:

@@ -14,7 +14,7 @@ from tests.fixtures.pages import count_pages
 from tests.fixtures.postgres import Postgres
 
 ROOM = 3  # allowed growth in pages, since the indexes of large tables are deeper
-TABLES = ("heads", "events", "edges", "inbox", "grants", "outbox", "budgets", "reservations")
+TABLES = ("heads", "events", "edges", "inbox", "grants", "outbox", "budgets", "reservations", "metas")
 
 HEADS = """
 INSERT INTO event_store.heads (
@@ -43,6 +43,8 @@ INSERT INTO event_store.budgets (namespace, id, unit, declared, charged, free, i
 SELECT 'n', execution_id, 'usd', '1', '0', 1, false FROM event_store.heads ON CONFLICT DO NOTHING;
 INSERT INTO event_store.reservations (namespace, budget_id, incarnation, token, reservation, amount)
 SELECT 'n', 'running1', incarnation, token, 0, '1' FROM event_store.heads ON CONFLICT DO NOTHING;
+INSERT INTO event_store.metas (head, version, fence, meta, tags)
+SELECT head, 1, 0, 'null', '{}' FROM event_store.heads ON CONFLICT DO NOTHING;
 INSERT INTO event_store.grants (head, token, rule, at)
 SELECT head, 1, 'claim', 0 FROM event_store.heads ON CONFLICT DO NOTHING;
 """
@@ -78,6 +80,8 @@ CALLS = {
     "hand over": """hand_over_v1(('n', '{pending100001}', '{"(pending,{w@0},1,mine,me,1000,5,)"}', 9, 9, 999))""",
     "append": APPEND.replace("STATUS", "NULL"),
     "complete": APPEND.replace("STATUS", "'completed'"),
+    "append with a meta": """append_with_metas_v1(ARRAY[('n', 'running1', (OWNED, 'b', 'd', NULL, NULL, NULL, true,
+        NULL, NULL, '{"(STEP,1,,t,)"}', 1, 1000, NULL, NULL, NULL), '1', NULL, NULL)::event_store.meta_call_v1])""",
     "consume": "consume_v3(ARRAY[(OWNED, 'b', 'd', NULL, 'first', 'w', 1000, NULL, NULL, NULL, NULL)"
     "::event_store.consume_call_v3])",
     "end quietly": APPEND.replace("STATUS", "'completed'").replace("append_v5", "end_quietly_v1"),
@@ -113,6 +117,7 @@ CALLS = {
     "read head": "heads_named_v1('{n}', '{running1}')",
     "read inbox": "heads_named_v1('{n}', '{running1}') AS h WHERE event_store.short_inbox_v1(h) IS NOT NULL",
     "read last event": "heads_named_v1('{n}', '{running1}') AS h, event_store.last_event_v1(h)",
+    "read meta": "heads_named_v1('{n}', '{running1}') AS h WHERE event_store.meta_of_v1(h) IS NOT NULL",
     "read log": "logs_v1('{1}', ARRAY[TOKEN])",
     "read tail": "tails_v1('{1}', ARRAY[TOKEN], 64, 1000)",
     "read park": """heads_named_v1('{n}', '{running1}') AS h WHERE event_store.awaited_edges_v1(

@@ -328,6 +328,11 @@ MUTANTS = (
         functions=partial(_replace_in, what="item := done.item", by="item := coalesce(item, 0) + 1", of="append_v5"),
     ),
     Mutant(
+        "an append that is left out still writes its meta",
+        (beside(scenarios.two_running_executions, "append_with_meta", "release"),),
+        functions=partial(_replace_in, what="ordinality = ANY (made)", by="true", of="append_with_metas_v1"),
+    ),
+    Mutant(
         "a renewal gets the response of another one",
         (beside(scenarios.two_running_executions, "renew", "release"),),
         functions=partial(_number_responses_in_order, of="renew_v2"),

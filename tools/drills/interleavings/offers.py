@@ -16,6 +16,7 @@ from loom.kernel.model.heads import ENDED, Status
 from loom.kernel.model.objects import ObjectName, Pointer
 from loom.kernel.model.parks import children_of
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.records import NewMeta
 from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.model.times import LAST
 from loom.kernel.schedules.firing_plans import plan_firing
@@ -165,6 +166,9 @@ def append(scenario: Scenario) -> Iterator[Any]:
         yield scenario.it.append_call(event("EXECUTION_MESSAGE_REPLIED", 1, message_id="received"))
     yield from (scenario.it.append_call("STEP_COMPLETED", message) for message in _consume_unread(scenario))
     yield from (append_early(scenario.it, early) for early in _list_early_inputs(scenario))
+    for driver in _everybody(scenario):
+        yield replace(driver.append_call("STEP_COMPLETED"), set_meta=NewMeta(state="busy"))
+        yield replace(driver.append_call("EXECUTION_COMPLETED"), set_meta=NewMeta(tags=("done",)))
 
 
 def append_early(driver: ExecutionDriver, early: NewEvent) -> c.Append:

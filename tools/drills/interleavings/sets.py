@@ -10,6 +10,7 @@ from loom.client.values.converter import Packed
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.records import NewMeta
 from loom.kernel.model.replay_rules import REPLAY
 from loom.worker.event_log.early_inputs import ChildResult, add_message, add_result
 from tests.fixtures.kernel.drivers import ExecutionDriver, child, event, message, timer
@@ -48,6 +49,9 @@ _CALLS: dict[str, Callable[[ExecutionDriver], Any]] = {
     "start_local": _start_local,
     "claim": lambda it: it.claim_call(),
     "append": lambda it: it.append_call("STEP_COMPLETED"),
+    "append_with_meta": lambda it: replace(it.append_call("STEP_COMPLETED"), set_meta=NewMeta(state="busy")),
+    "set_meta": lambda it: c.SetMeta(**it.writer, tags=("t",)),
+    "park_with_meta": lambda it: replace(it.park_call(message()), set_meta=NewMeta(state="waiting")),
     "append_to_any_run": lambda it: it.append_call("order.placed", incarnation="*"),
     "consume": lambda it: it.append_call(event("MESSAGE_CONSUMED", message_id="m")),
     "consume_after_step": lambda it: it.append_call("STEP_COMPLETED", event("MESSAGE_CONSUMED", message_id="m")),
@@ -108,6 +112,10 @@ SETS = (
     beside(scenarios.two_running_executions, "release", "terminate"),
     beside(scenarios.two_running_executions, "append", "release"),
     crosswise(scenarios.two_running_executions, "append", "append"),
+    beside(scenarios.two_running_executions, "append_with_meta", "release"),
+    crosswise(scenarios.two_running_executions, "append_with_meta", "set_meta"),
+    beside(scenarios.two_running_executions, "set_meta", "release"),
+    beside(scenarios.two_running_executions, "park_with_meta", "send"),
     beside(scenarios.two_unfenced_executions, "append_to_any_run", "claim"),
     beside(scenarios.two_unread_messages, "consume", "terminate"),
     beside(scenarios.two_unread_messages, "consume_after_step", "send"),

@@ -133,6 +133,48 @@ async def an_append_writes_events_and_records_together(harness: Harness) -> None
 
 
 @SUITE.case
+async def the_meta_of_an_append_keeps_what_it_leaves_out(harness: Harness) -> None:
+    """I49: a status must not erase the tags, and a tag must not erase the status."""
+    execution = await harness.start_owned()
+    await execution.append("A", set_meta=NewMeta(tags=("b", "a", "b")))
+    expected = Meta(version=1, meta=RawJson("null"), tags=("b", "a"), fence=execution.held_credential.token)
+    check_equal(await execution.meta(), expected)
+
+    await execution.set_meta(1, name="nightly")
+    await execution.append("B", set_meta=NewMeta(meta=ODD_JSON, state="loading"))
+    expected = replace(expected, version=3, meta=ODD_JSON, name="nightly", state="loading")
+    check_equal(await execution.meta(), expected)
+
+    await execution.release()
+    await execution.claim()
+    await execution.append("C", set_meta=NewMeta(tags=()))
+    expected = replace(expected, version=4, tags=(), fence=execution.held_credential.token)
+    check_equal(await execution.meta(), expected)
+
+    await execution.append("D", set_meta=NewMeta(state=""))
+    check_equal(await execution.meta(), replace(expected, version=5, state=None))
+
+
+@SUITE.case
+async def a_retried_or_refused_append_writes_no_meta(harness: Harness) -> None:
+    """I3, I49: otherwise a late retry or an old owner would bring back an old status."""
+    execution, limits = await harness.start_owned(), await harness.limits()
+    first = execution.append_call("A", set_meta=NewMeta(state="first"))
+    await harness.store.ask(first)
+    await execution.append("B", set_meta=NewMeta(state="second"))
+    stored = await execution.meta()
+    too_large = NewMeta(meta=RawJson.of("x" * limits.meta_bytes))
+
+    await harness.store.ask(first)
+    await check_refused(TooLarge, execution.append("C", set_meta=too_large))
+    await execution.evict()
+    await check_refused(Stale, execution.append("C", set_meta=NewMeta(state="late")))
+    await check_refused(Stale, execution.append("C", set_meta=too_large))
+
+    check_equal(await execution.meta(), stored)
+
+
+@SUITE.case
 async def a_park_and_an_end_write_the_meta(harness: Harness) -> None:
     """I49: the meta can't be ahead of the log or behind it, because both are written in one transaction."""
     execution = await harness.start_owned()

@@ -14,6 +14,7 @@ from loom.kernel.decide import answer
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, InboxMessage
 from loom.kernel.model.parks import Edge
+from loom.kernel.model.records import Meta
 from loom.kernel.model.store_limits import Limits
 from loom_event_store.postgres.batches import Batches
 from loom_event_store.postgres.statements import Statements, return_row
@@ -62,6 +63,8 @@ def _choose_statement(call: c.Query[Any]) -> str | None:
             return "heads_with_inboxes"
         case c.ReadPark():
             return "heads_with_edges"
+        case c.ReadMeta():  # after each replay of a workflow with a status
+            return "heads_with_metas"
     return None
 
 
@@ -91,6 +94,10 @@ class _RowView(PostgresView):
         return tuple(message for message in later if name in (None, message.name) and key in (None, message.key))[
             :limit
         ]
+
+    def meta(self, head: int) -> Meta | None:
+        meta = self._parse("meta")
+        return None if meta is None else rows.meta_from(meta)
 
     def _read_awaited(self, wanted: list[EdgeKey]) -> tuple[Edge, ...]:
         return tuple(map(rows.edge_from, self._parse("edges") or ()))

@@ -32,6 +32,46 @@ def encode_writes(writes: Iterable[k.Write]) -> str:
     return json.dumps([_encode_write(cast(JsonWrite, write)) for write in writes if type(write) not in BYTES])
 
 
+def encode_group(writes: Iterable[k.Write]) -> str:
+    """Do the same for the changes of different executions, with one write for all heads, all events and each budget.
+
+    A change that has a head begins with it and its events, and no two changes share a head or an edge. So these rows
+    can move to the front.
+    """
+    heads: list[_Form] = []
+    events: list[_Form] = []
+    budgets: dict[str, WriteBudget] = {}
+    others: list[k.Write] = []
+    for write in writes:
+        if isinstance(write, k.WriteHead):
+            heads.append(_encode_write(write)["row"])
+        elif isinstance(write, k.WriteEvents):
+            events += _encode_write(write)["rows"]
+        elif isinstance(write, WriteBudget):
+            budgets[write.row.id] = _join_budgets(budgets.get(write.row.id), write)
+        elif type(write) not in BYTES:
+            others.append(write)
+    joined: list[_Form] = []
+    if heads:
+        joined.append({"write": "heads", "rows": heads})
+    if events:
+        joined.append({"write": "events", "rows": events})
+    joined += [_encode_write(cast(JsonWrite, write)) for write in (*budgets.values(), *others)]
+    return json.dumps(joined)
+
+
+def _join_budgets(earlier: WriteBudget | None, later: WriteBudget) -> WriteBudget:
+    """Return one write for both. The later call was decided on the balance that the earlier one has left."""
+    if earlier is None:
+        return later
+    return WriteBudget(
+        later.row,
+        reserved=earlier.reserved + later.reserved,
+        settled=earlier.settled + later.settled,
+        waits=earlier.waits + later.waits,
+    )
+
+
 def _encode_write(write: JsonWrite) -> _Form:
     match write:
         case k.WriteHead(head=head):

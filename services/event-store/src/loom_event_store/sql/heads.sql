@@ -36,6 +36,9 @@ SELECT h.*, own.last_event_v1(h) AS last_event FROM own.heads_named_v1(:namespac
 -- name: heads_with_inboxes (postgres)
 SELECT h.*, own.short_inbox_v1(h) AS inbox FROM own.heads_named_v1(:namespaces, :ids) AS h;
 
+-- name: heads_with_metas (postgres)
+SELECT h.*, own.meta_of_v1(h) AS meta FROM own.heads_named_v1(:namespaces, :ids) AS h;
+
 -- name: next_heads (postgres)
 -- the row ids of new heads
 SELECT nextval(pg_get_serial_sequence('own.heads', 'head')) AS id FROM generate_series(1, :count::integer);

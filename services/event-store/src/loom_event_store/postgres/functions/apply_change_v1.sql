@@ -11,54 +11,10 @@ BEGIN
     FOR item IN SELECT value FROM jsonb_array_elements(writes) LOOP
         new_row := item->'row';
         CASE item->>'write'
-        WHEN 'head' THEN -- older versions don't send these columns: keep their values, except in a tombstone
-            new_row := coalesce(
-                (SELECT jsonb_build_object(
-                            'postponed_until', postponed_until,
-                            'replay', replay, 'note', note, 'failures', failures, 'failure', failure,
-                            'quarantined_at', quarantined_at, 'lease_ms', lease_ms, 'delay_ms', delay_ms,
-                            'rules', rules, 'subject', subject, 'rerun_of', rerun_of, 'rerun_as', rerun_as,
-                            'group', "group", 'priority', priority, 'shares_slot', shares_slot, 'has_total', has_total,
-                            'successor', successor, 'inbox_mark', inbox_mark, 'budgets', budgets,
-                            'debts', debts, 'debt_list', debt_list, 'skips_unawaited', skips_unawaited, 'heir', heir,
-                            'item_tally', item_tally
-                        ) FROM heads
-                  WHERE incarnation = (new_row->>'incarnation')::bigint AND new_row->>'status' <> 'deleted'),
-                '{"replay": 1, "failures": 0}'
-            ) || new_row;
-            INSERT INTO heads SELECT * FROM jsonb_populate_record(NULL::heads, new_row)
-            ON CONFLICT (head) DO UPDATE SET (
-                namespace, execution_id, incarnation, chain, link, unfenced, token, grant_hash, owner, lease_until,
-                status, last_seq, last_position, park_seq, waits, wake_at, unknown_tail, workflow, code_version, queue,
-                not_before, deadline_at, parent_head, parent_incarnation, parent_key, root, cancel_requested_at,
-                cancel_seq, cancel_deadline, claims_without_progress, archived_seq, log_bytes, created_at, status_at, ended_at,
-                final_status, result_digest, postponed_until, deletion, rerun_of, rerun_as,
-                traceparent, replay, note, failures, failure, quarantined_at,
-                lease_ms, delay_ms, rules, subject, "group", priority, shares_slot, successor, inbox_mark, budgets,
-                debts, debt_list, skips_unawaited, heir, item_tally, debt_kinds, has_total
-            ) = (
-                excluded.namespace, excluded.execution_id, excluded.incarnation, excluded.chain, excluded.link,
-                excluded.unfenced, excluded.token, excluded.grant_hash, excluded.owner, excluded.lease_until,
-                excluded.status, excluded.last_seq, excluded.last_position, excluded.park_seq, excluded.waits,
-                excluded.wake_at, excluded.unknown_tail, excluded.workflow, excluded.code_version, excluded.queue,
-                excluded.not_before, excluded.deadline_at, excluded.parent_head, excluded.parent_incarnation,
-                excluded.parent_key, excluded.root, excluded.cancel_requested_at, excluded.cancel_seq,
-                excluded.cancel_deadline, excluded.claims_without_progress, excluded.archived_seq, excluded.log_bytes,
-                excluded.created_at, excluded.status_at, excluded.ended_at, excluded.final_status, excluded.result_digest,
-                excluded.postponed_until, excluded.deletion, excluded.rerun_of, excluded.rerun_as,
-                excluded.traceparent, excluded.replay, excluded.note, excluded.failures, excluded.failure,
-                excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject,
-                excluded."group", excluded.priority, excluded.shares_slot, excluded.successor, excluded.inbox_mark,
-                excluded.budgets, excluded.debts, excluded.debt_list, excluded.skips_unawaited, excluded.heir,
-                excluded.item_tally,
-                excluded.debt_kinds, excluded.has_total -- an older version erases it on purpose, because it may have changed the debts
-            );
-            IF new_row->>'status' IN ('completed', 'failed', 'cancelled', 'continued') THEN
-                PERFORM orphan_edges((new_row->>'head')::bigint, (new_row->>'incarnation')::bigint);
-            END IF;
-            IF (new_row->>'replay')::integer >= 5 AND new_row->>'ended_at' IS NOT NULL THEN
-                PERFORM close_approvals((new_row->>'head')::bigint, at);
-            END IF;
+        WHEN 'head' THEN
+            PERFORM write_heads(jsonb_build_array(new_row), at);
+        WHEN 'heads' THEN
+            PERFORM write_heads(item->'rows', at);
         WHEN 'events' THEN
             INSERT INTO events SELECT * FROM jsonb_populate_recordset(NULL::events, item->'rows');
         WHEN 'edge' THEN
@@ -267,6 +223,68 @@ BEGIN
                 features = array_remove(ARRAY(SELECT jsonb_array_elements_text(new_row->'features')), 'unawaited-steps'),
                 kept_off = ARRAY(SELECT jsonb_array_elements_text(coalesce(new_row->'kept_off', to_jsonb(kept_off))));
         END CASE;
+    END LOOP;
+END
+$$;
+
+-- Write whole heads, each at most once, and end what an ended one leaves behind. Most of the time of an INSERT goes to
+-- the preparation of the table's checks and indexes, so a group of calls shares one.
+CREATE OR REPLACE FUNCTION event_store.write_heads(p_rows jsonb, p_at bigint) RETURNS void
+LANGUAGE plpgsql VOLATILE SET search_path = event_store, pg_temp SET enable_seqscan = off SET jit = off AS $$
+DECLARE
+    written record;
+BEGIN
+    FOR written IN
+        INSERT INTO heads
+        SELECT whole.* FROM jsonb_array_elements(p_rows) AS given (new_row), jsonb_populate_record(NULL::heads, coalesce(
+            -- Older versions don't send these columns: keep their values, except in a tombstone.
+            (SELECT jsonb_build_object(
+                        'postponed_until', postponed_until,
+                        'replay', replay, 'note', note, 'failures', failures, 'failure', failure,
+                        'quarantined_at', quarantined_at, 'lease_ms', lease_ms, 'delay_ms', delay_ms,
+                        'rules', rules, 'subject', subject, 'rerun_of', rerun_of, 'rerun_as', rerun_as,
+                        'group', "group", 'priority', priority, 'shares_slot', shares_slot, 'has_total', has_total,
+                        'successor', successor, 'inbox_mark', inbox_mark, 'budgets', budgets,
+                        'debts', debts, 'debt_list', debt_list, 'skips_unawaited', skips_unawaited, 'heir', heir,
+                        'item_tally', item_tally
+                    ) FROM heads
+              WHERE incarnation = (new_row->>'incarnation')::bigint AND new_row->>'status' <> 'deleted'),
+            '{"replay": 1, "failures": 0}'
+        ) || new_row) AS whole
+        ON CONFLICT (head) DO UPDATE SET (
+            namespace, execution_id, incarnation, chain, link, unfenced, token, grant_hash, owner, lease_until,
+            status, last_seq, last_position, park_seq, waits, wake_at, unknown_tail, workflow, code_version, queue,
+            not_before, deadline_at, parent_head, parent_incarnation, parent_key, root, cancel_requested_at,
+            cancel_seq, cancel_deadline, claims_without_progress, archived_seq, log_bytes, created_at, status_at, ended_at,
+            final_status, result_digest, postponed_until, deletion, rerun_of, rerun_as,
+            traceparent, replay, note, failures, failure, quarantined_at,
+            lease_ms, delay_ms, rules, subject, "group", priority, shares_slot, successor, inbox_mark, budgets,
+            debts, debt_list, skips_unawaited, heir, item_tally, debt_kinds, has_total
+        ) = (
+            excluded.namespace, excluded.execution_id, excluded.incarnation, excluded.chain, excluded.link,
+            excluded.unfenced, excluded.token, excluded.grant_hash, excluded.owner, excluded.lease_until,
+            excluded.status, excluded.last_seq, excluded.last_position, excluded.park_seq, excluded.waits,
+            excluded.wake_at, excluded.unknown_tail, excluded.workflow, excluded.code_version, excluded.queue,
+            excluded.not_before, excluded.deadline_at, excluded.parent_head, excluded.parent_incarnation,
+            excluded.parent_key, excluded.root, excluded.cancel_requested_at, excluded.cancel_seq,
+            excluded.cancel_deadline, excluded.claims_without_progress, excluded.archived_seq, excluded.log_bytes,
+            excluded.created_at, excluded.status_at, excluded.ended_at, excluded.final_status, excluded.result_digest,
+            excluded.postponed_until, excluded.deletion, excluded.rerun_of, excluded.rerun_as,
+            excluded.traceparent, excluded.replay, excluded.note, excluded.failures, excluded.failure,
+            excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject,
+            excluded."group", excluded.priority, excluded.shares_slot, excluded.successor, excluded.inbox_mark,
+            excluded.budgets, excluded.debts, excluded.debt_list, excluded.skips_unawaited, excluded.heir,
+            excluded.item_tally,
+            excluded.debt_kinds, excluded.has_total -- an older version erases it on purpose, because it may have changed the debts
+        )
+        RETURNING head, incarnation, status, replay, ended_at
+    LOOP
+        IF written.status IN ('completed', 'failed', 'cancelled', 'continued') THEN
+            PERFORM orphan_edges(written.head, written.incarnation);
+        END IF;
+        IF written.replay >= 5 AND written.ended_at IS NOT NULL THEN
+            PERFORM close_approvals(written.head, p_at);
+        END IF;
     END LOOP;
 END
 $$;

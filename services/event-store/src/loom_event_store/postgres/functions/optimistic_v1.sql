@@ -11,6 +11,7 @@ DECLARE
     asked jsonb;
     wanted text; -- the first key
     h heads;
+    shown heads;
     result text;
     results text[] := '{}';
 BEGIN
@@ -23,7 +24,9 @@ BEGIN
         WHEN 'epoch_and_gates' THEN
             SELECT json_agg(json_build_array(epoch(), gates_on(features, kept_off))) INTO result FROM store;
         WHEN 'head_named' THEN
-            SELECT json_agg(to_jsonb(h) || jsonb_build_object('waits', h.waits::text)) INTO result WHERE h.head IS NOT NULL;
+            shown := h;
+            shown.waits := to_jsonb(h.waits::text); -- a text, as other statements return it
+            SELECT json_agg(shown) INTO result WHERE h.head IS NOT NULL;
         WHEN 'event' THEN
             SELECT json_agg(e) INTO result FROM events AS e WHERE head = h.head AND seq = wanted::bigint;
         WHEN 'event_of_batch' THEN
@@ -148,7 +151,7 @@ BEGIN
         RETURN false;
     END IF;
     IF NOT jsonb_path_query_array(p_writes, '$[*].write') <@ '[
-        "head", "events", "edge", "message", "meta", "report", "remove_reports", "hint", "rate", "budget"
+        "head", "heads", "events", "edge", "message", "meta", "report", "remove_reports", "hint", "rate", "budget"
     ]' THEN -- only these writes have plans that a connection may keep (H56)
         SET LOCAL plan_cache_mode = force_custom_plan;
     END IF;

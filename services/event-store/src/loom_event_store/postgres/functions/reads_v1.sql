@@ -52,6 +52,16 @@ BEGIN
 END
 $$;
 
+-- Return the meta of a head as a JSON object. Null if it has none.
+CREATE OR REPLACE FUNCTION event_store.meta_of_v1(h event_store.heads) RETURNS json
+LANGUAGE plpgsql STABLE
+SET search_path = event_store, pg_temp SET plan_cache_mode = force_generic_plan SET enable_seqscan = off
+SET jit = off AS $$
+BEGIN
+    RETURN (SELECT to_json(metas) FROM metas WHERE head = h.head);
+END
+$$;
+
 -- Return the last event of a head as a JSON object. Null if it is large, and would delay the reads beside it.
 CREATE OR REPLACE FUNCTION event_store.last_event_v1(h event_store.heads) RETURNS json
 LANGUAGE plpgsql STABLE

@@ -16,7 +16,7 @@ from loom_event_store.postgres.optimistic.reads import EPOCH_AND_GATES, OwnCall,
 from loom_event_store.postgres.optimistic.view import Snapshot, SnapshotView, Unguessed
 from loom_event_store.postgres.statements import Statements, return_row
 from loom_event_store.postgres.tx_context import ContextSource
-from loom_event_store.postgres.writes import encode_writes
+from loom_event_store.postgres.writes import encode_group
 from loom_event_store.storage import rows
 from loom_servicekit.database.postgres import Connection
 
@@ -114,7 +114,7 @@ async def _write(at: Statements, namespace: Namespace, plan: Plan) -> bool:
         digest=hashlib.sha256("".join(plan.snapshot.results[read] for read in reads).encode()).digest(),
         at=plan.snapshot.now,
         until=plan.until,
-        writes=encode_writes(writes),
+        writes=encode_group(writes),
         transcripts=json.dumps([rows.plain_row(each) | {"data": None} for each in transcripts]),
         bytes=[each.data for each in transcripts],
     )
