@@ -40,7 +40,7 @@ _BODY = re.compile(r"(LANGUAGE plpgsql.*?AS \$\$)(.*?)(\$\$;)", re.DOTALL)
 _SQL_BODY = re.compile(r"(LANGUAGE sql[^;]*?AS \$\$)(.*?)(\$\$;?)", re.DOTALL)
 _STATEMENT = re.compile(
     r"(?:^|(?<=;)|(?<=\bTHEN)|(?<=\bELSE)|(?<=\bLOOP)|(?<=\bBEGIN))(\s*)"
-    r"(?=(UPDATE|INSERT|DELETE|SELECT|PERFORM|WITH|RETURN QUERY|FOR \w+ IN"
+    r"(?=(UPDATE|INSERT|DELETE|SELECT|PERFORM|WITH|RETURN QUERY|FOR \w+(?:, \w+)* IN"
     r"|\w+ := (?:lock_free|ARRAY|CASE WHEN first)|IF\b[^;]*?\bEXISTS)\b)"
 )
 

@@ -19,6 +19,7 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.heads import GrantRow, Head, InboxMessage, LeaderLease, Pin
 from loom.kernel.model.hints import Envelope, NotifyResume
 from loom.kernel.model.parks import Edge
+from loom.kernel.model.records import Meta
 from loom.kernel.schedules.rows import WriteSchedule
 from loom.kernel.store.budgets import BudgetRow, ReservationRow, WaitRow, WriteBudget
 from loom.kernel.store.change import (
@@ -31,6 +32,7 @@ from loom.kernel.store.change import (
     WriteHint,
     WriteLeaderLease,
     WriteMessage,
+    WriteMeta,
     WritePin,
     WriteRollout,
     WriteSeenKey,
@@ -61,6 +63,7 @@ class Tables:
     edges: list[Edge] = field(default_factory=list)
     inbox: dict[int, list[InboxMessage]] = field(default_factory=lambda: defaultdict(list))
     approvals: dict[int, list[Approval]] = field(default_factory=lambda: defaultdict(list))
+    metas: dict[int, list[Meta]] = field(default_factory=lambda: defaultdict(list))  # one at most
     pins: dict[int, list[Pin]] = field(default_factory=lambda: defaultdict(list))
     grants: dict[int, list[GrantRow]] = field(default_factory=lambda: defaultdict(list))
     hints: dict[int, list[Envelope]] = field(default_factory=lambda: defaultdict(list))
@@ -95,6 +98,7 @@ def from_memory(memory: Rows) -> Tables:
         events=defaultdict(list, {head: list(events) for head, events in memory.log.items()}),
         edges=list(memory.edges.values()),
         inbox=defaultdict(list, {head: list(messages.values()) for head, messages in memory.inboxes.items()}),
+        metas=defaultdict(list, {head: [meta] for head, meta in memory.meta_rows.items()}),
         pins=defaultdict(list, {head: list(pins.values()) for head, pins in memory.pin_rows.items()}),
         grants=defaultdict(list, {head: list(grants) for head, grants in memory.granted.items()}),
         hints=hints,
@@ -137,6 +141,7 @@ def writes_of(tables: Tables, first: int) -> list[Write]:
     writes += [WriteEdge(edge) for edge in tables.edges]
     writes += [WriteMessage(of(head), message) for head, messages in tables.inbox.items() for message in messages]
     writes += [WriteApproval(replace(row, head=of(head))) for head, some in tables.approvals.items() for row in some]
+    writes += [WriteMeta(of(head), meta) for head, metas in tables.metas.items() for meta in metas]
     writes += [WritePin(of(head), pin) for head, pins in tables.pins.items() for pin in pins]
     writes += [WriteGrant(of(head), grant) for head, grants in tables.grants.items() for grant in grants]
     writes += [WriteHint(of(head), envelope) for head, envelopes in tables.hints.items() for envelope in envelopes]
@@ -184,6 +189,7 @@ async def read_tables(connection: asyncpg.Connection[asyncpg.Record], namespaces
         ("events", "events", rows.event_from, "events.seq"),
         ("inbox", "inbox", rows.message_from, "inbox.inbox_seq"),
         ("approvals", "approvals", rows.approval_from, "approvals.number"),
+        ("metas", "metas", rows.meta_from, "metas.head"),
         ("pins", "pins", rows.pin_from, "pins.owner"),
         ("grants", "grants", rows.grant_from, "grants.token"),
         ("outbox", "hints", rows.envelope_from, "outbox.id"),
@@ -234,6 +240,7 @@ def to_canonical_text(namespace: str, tables: Tables, answers: Iterable[Any], *,
         lines.append(repr(replace(head, row_id=0, parent_head=None if head.parent_head is None else 0)))
         for rows_of in (tables.events, tables.inbox, tables.pins, tables.grants):
             lines += map(repr, sorted(rows_of[head.row_id], key=_order))
+        lines += map(repr, tables.metas[head.row_id])
         lines += (_SURROGATE.sub(r"\1=", repr(approval)) for approval in tables.approvals[head.row_id])
         hints = (f"{each.hint!r} {each.traceparent}" for each in tables.hints[head.row_id] if not _queue_of(each))
         lines += sorted(hints, key=lambda hint: _LABELLED.sub("", hint))
