@@ -158,7 +158,8 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView,
 
     def queues(self, limit: int, namespace: Namespace | None = None) -> tuple[tuple[Namespace, str], ...]:
         wanted = {**range_of(namespace), "limit": limit}
-        return self._all("queues", queue_from, **wanted)
+        # The join has no order. An ORDER BY would read all queues before the limit applies.
+        return tuple(sorted(self._all("queues", queue_from, **wanted)))
 
     def event(self, head: int, seq: Sequence) -> Event | None:
         return self._first("event", rows.event_from, head=head, seq=seq)
