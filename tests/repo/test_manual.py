@@ -10,7 +10,7 @@ from tests.repo.tree import read_texts
 DOCS = ROOT / "docs"
 SHIFTS = {"": 0, "KiB": 10, "MiB": 20}
 
-WORDS_MAX = 95_300
+WORDS_MAX = 93_800
 """The words of all guides and special cases, as `wc -w` counts them. Lower this number after a cut, and never raise it.
 
 A limit for each page would only move text to another page.
