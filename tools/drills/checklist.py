@@ -18,7 +18,7 @@ from pathlib import Path
 
 from tests.fixtures.paths import ROOT
 
-CHANGED_CALLS = "acquire_leadership,claim_runnable,heartbeat,lift_pause,rerun,resume"
+CHANGED_CALLS = "acquire_leadership,append,claim_runnable,heartbeat,lift_pause,rerun,resume"
 """The calls whose rule or SQL has changed since the last release."""
 
 DRILLS: Mapping[str, Sequence[str]] = {

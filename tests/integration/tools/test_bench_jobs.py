@@ -7,7 +7,7 @@ import pytest
 from tools.bench.document import BENCHMARKS
 from tools.bench.jobs import rounds
 from tools.bench.jobs.drains import Bytes
-from tools.bench.jobs.section import LATENCY, JobResults, format_section, list_readme_rows
+from tools.bench.jobs.section import CALL, LATENCY, JobResults, format_section, list_readme_rows
 from tools.bench.peers import turn
 from tools.bench.peers.results import GROUPS
 from tools.bench.peers.systems import System
@@ -84,12 +84,13 @@ def test_the_page_has_latencies_and_the_bytes_that_were_measured():
     """Redis has no tables, so Celery has no bytes."""
     results = JobResults(facts={}, sizes={"postgres": Bytes(grown=4500, compacted=3000)})
     results.latency_of("postgres", LATENCY).took_ms.extend([30, 10, 20])
+    results.latency_of("postgres", CALL).took_ms.append(4)
     results.throughput_of("postgres", 1, "drain").add(200, {})
     results.throughput_of("celery", 1, "drain").add(400, {})
 
     section = " ".join(format_section(results).split())
 
-    assert "| Loom on Postgres | 20.0 | 30.0 |" in section
+    assert "| Loom on Postgres | 20.0 | 30.0 | 4.0 |" in section
     assert "| Loom on Postgres | 200 | 200 | 4,500 | 3,000 |" in section
     assert "| Celery | 400 | 400 | | |" in section
 

@@ -42,6 +42,8 @@ async def start_jobs(
             return
         with listening_for(id) as socket:
             handle = await start(order.shape, id)
+            if order.pause_ms:
+                mark(id, "returned")
             await asyncio.get_running_loop().sock_recv(socket, 16)
         if id == f"{order.batch}-0":
             while not await has_succeeded(handle, id):  # noqa: ASYNC110 - some systems can only be polled

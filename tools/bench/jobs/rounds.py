@@ -8,7 +8,7 @@ from pathlib import Path
 
 from tools.bench.jobs.drains import drain, drain_and_weigh
 from tools.bench.jobs.protocol import GAP_MS, IN_FLIGHT
-from tools.bench.jobs.section import LATENCY, NAMES, JobResults
+from tools.bench.jobs.section import CALL, LATENCY, NAMES, JobResults
 from tools.bench.peers.marks import list_processes
 from tools.bench.peers.systems import System
 from tools.bench.peers.turn import Measured, Turn, run_turn
@@ -45,7 +45,8 @@ def _add_turn(name: str, system: System, seconds: float, folder: Path, results: 
             results.throughput_of(name, 1, shape).add(found.rate, found.cpu_ms)
         if "job" in system.shapes:
             marks = turn.measure("job", seconds=seconds, in_flight=1, pause_ms=GAP_MS).marks
-            results.latency_of(name, LATENCY).took_ms.extend(1000 * (at["ran"] - at["start"]) for at in marks.values())
+            for span, end in {LATENCY: "ran", CALL: "returned"}.items():
+                results.latency_of(name, span).took_ms.extend(1000 * (at[end] - at["start"]) for at in marks.values())
 
 
 def _measure(turn: Turn, shape: str, seconds: float) -> Measured:

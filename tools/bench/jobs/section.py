@@ -41,6 +41,7 @@ LEGEND = """The milliseconds are CPU time for each job. Celery's service is Redi
 worker's processes, and `others` are the client and Kafka."""
 
 LATENCY = "start to job"
+CALL = "the start's call"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -91,10 +92,12 @@ def list_readme_rows(results: JobResults) -> list[list[str]]:
 
 
 def _format_latencies(results: Results) -> str:
-    rows = [
-        [NAMES[each.system], f"{each.percentile(50):.1f}", f"{each.percentile(95):.1f}"] for each in results.latencies
-    ]
-    return format_table(("system", "median, ms", "95 %, ms"), rows)
+    rows = []
+    for system in dict.fromkeys(each.system for each in results.latencies):
+        job, call = results.latency_of(system, LATENCY), results.latency_of(system, CALL)
+        times_ms = job.percentile(50), job.percentile(95), call.percentile(50)
+        rows.append([NAMES[system], *(f"{each:.1f}" for each in times_ms)])
+    return format_table(("system", "median, ms", "95 %, ms", f"median of {CALL}, ms"), rows)
 
 
 def _format_drains(results: JobResults) -> str:
