@@ -10,10 +10,12 @@ from pathlib import Path
 from tests.compatibility.dumps.keeping import (
     FILES,
     POSTGRES,
+    RELEASED,
     SQLITE,
     dump_postgres,
     dump_sqlite,
     list_outdated,
+    name_dump,
     name_postgres_dump,
     name_sqlite_dump,
 )
@@ -33,7 +35,10 @@ async def main() -> None:
 
 
 def write(path: Path, text: str) -> None:
-    """Write the dump compressed, and print its name."""
+    """Write the dump compressed, and print its name. A released dump stays, because it has that release's rows."""
+    if any(name_dump(path) in names for names in RELEASED.values()):
+        print(f"{path.name}: kept, because a release had this schema")
+        return
     path.write_bytes(lzma.compress(text.encode("utf-8")))
     print(f"{path.name}: {len(text)} characters")
 
