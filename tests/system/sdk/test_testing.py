@@ -77,6 +77,7 @@ def write_page(folder: Path) -> None:
 def test_every_python_block_of_the_page_runs(tmp_path: Path):
     """docs/workflows/testing.md is true, also if pytest-asyncio runs all other async tests."""
     write_page(tmp_path)
+    sys.modules.pop("orders", None)  # tests of commands load other files of this name into this process
     sys.path.insert(0, str(tmp_path))
     try:
         (tmp_path / "order-17.json").write_text(run_virtually(show_order))
