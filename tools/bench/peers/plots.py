@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from html import escape
@@ -70,7 +71,8 @@ def _count_workers(workers: int) -> str:
 
 def _stack_costs(each: Throughput) -> Bar:
     parts = [each.cpu_of(group) for group in GROUPS]
-    return Bar(NAMES[each.system], parts, f"{sum(parts):.1f}")
+    # `sum` rounds differently since Python 3.12, and each Python must draw the same plot.
+    return Bar(NAMES[each.system], parts, f"{math.fsum(parts):.1f}")
 
 
 def draw_latencies(results: Results) -> str:
@@ -106,7 +108,7 @@ def _draw_legend(colours: Mapping[str, str]) -> Iterator[str]:
 
 
 def _draw_bars(bars: Sequence[Bar], colours: Sequence[str], top: int) -> Iterator[str]:
-    longest = max((sum(bar.parts) for bar in bars), default=1)
+    longest = max((math.fsum(bar.parts) for bar in bars), default=1)
     scale = (WIDTH - 2 * MARGIN - LABELS - VALUES) / longest
     for row, bar in enumerate(bars):
         y, left = top + ROW * row, float(MARGIN + LABELS)
