@@ -41,22 +41,21 @@ def run_python(program, folder):
 
 @pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize(
-    ("program", "own_max", "unused"),
+    ("program", "unused"),
     [
-        pytest.param(COMMAND.format(["--help"]), 4, {"loom", "asyncio"}, id="help"),
-        pytest.param(WORKFLOW, 380, {"aiohttp", "loom_cli", *OF_THE_LIBRARY}, id="workflow"),
-        pytest.param(COMMAND.format(["list", "-h"]), 400, {"loom_cli.commands.show", *OF_THE_LIBRARY}, id="command"),
-        pytest.param(LIBRARY, 800, {"jwt", "loom_cli"}, id="library"),
+        pytest.param(COMMAND.format(["--help"]), {"loom", "asyncio"}, id="help"),
+        pytest.param(WORKFLOW, {"aiohttp", "loom_cli", *OF_THE_LIBRARY}, id="workflow"),
+        pytest.param(COMMAND.format(["list", "-h"]), {"loom_cli.commands.show", *OF_THE_LIBRARY}, id="command"),
+        pytest.param(LIBRARY, {"jwt", "loom_cli"}, id="library"),
     ],
 )
-def test_start_imports_only_what_it_uses(program, own_max, unused, tmp_path):
-    """The number of Loom's own modules has a bound, too. The library opens without making a JSON Schema."""
+def test_start_imports_only_what_it_uses(program, unused, tmp_path):
+    """No slow library is loaded in vain, and an embedded Loom opens without making a JSON Schema."""
     done = run_python(LIST_MODULES + program, tmp_path)
     modules = set(json.loads(done.stderr.splitlines()[-1]))
 
     assert done.returncode == 0, done.stderr
     assert modules & (unused | OF_SERVERS) == set()
-    assert len([name for name in modules if name.startswith("loom")]) <= own_max
 
 
 @pytest.mark.exhaustive

@@ -44,3 +44,20 @@ def test_no_circle_has_more_than_ten_modules():
     for module in graph.modules:
         circle = graph.find_upstream_modules(module) & graph.find_downstream_modules(module) | {module}
         assert len(circle) <= CIRCLE_MAX, sorted(circle)
+
+
+def test_a_worker_imports_none_of_its_modules_late():
+    """If Loom's files are upgraded while a worker runs, a late import would mix two releases, or fail."""
+    folders = ("shared/sdk/src/loom/worker/", "shared/sdk/src/loom/kernel/")
+    late = [
+        f"{path}: {node.module}"
+        for path, text in read_texts(".py")
+        if path.startswith(folders) and "    from loom" in text
+        for function in ast.walk(ast.parse(text))
+        if isinstance(function, ast.FunctionDef | ast.AsyncFunctionDef)
+        for node in ast.walk(function)
+        if isinstance(node, ast.ImportFrom) and node.module.startswith("loom")
+    ]
+
+    # The keeper is a program of its own, and only its fork needs that module.
+    assert late == ["shared/sdk/src/loom/worker/step_processes/keeper.py: loom.worker.step_processes.child"]

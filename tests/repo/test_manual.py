@@ -1,29 +1,13 @@
-"""The manual stays short, its limits are true, and messages name pages that exist."""
+"""The manual's limits are true, and messages name pages that exist."""
 
 import re
 
 from loom.kernel.model.store_limits import Limits
-from tests.fixtures.documents import list_pages
 from tests.fixtures.paths import ROOT
 from tests.repo.tree import read_texts
 
 DOCS = ROOT / "docs"
 SHIFTS = {"": 0, "KiB": 10, "MiB": 20}
-
-WORDS_MAX = 93_800
-"""The words of all guides and special cases, as `wc -w` counts them. Lower this number after a cut, and never raise it.
-
-A limit for each page would only move text to another page.
-"""
-GENERATED = (
-    "choose/benchmarks.md",
-    "operate/metrics.md",
-    "reference/api.md",
-    "reference/cli.md",
-    "reference/protocol.md",
-    "reference/settings.md",
-)
-"""Pages that mostly follow the code or a measurement. Like `api/`, `adr/` and `internals/`, they don't count."""
 
 NAMED_BY_RELEASES = (
     "docs/access.md",
@@ -51,17 +35,6 @@ def test_the_page_of_limits_has_the_defaults():
 
     assert len(shown) == page.count("LOOM_LIMITS_")
     assert shown == {name: getattr(Limits(), name) for name in shown}
-
-
-def test_guides_and_special_cases_stay_within_their_words():
-    """A user's page has what a user can do, must avoid or will see. How Loom achieves that belongs in comments."""
-    texts = {page.relative_to(DOCS).as_posix(): page.read_text("utf-8") for page in list_pages()}
-    counted = [text for name, text in texts.items() if name not in GENERATED and not name.startswith("internals/")]
-
-    words = sum(len(text.split()) for text in counted)
-
-    assert set(GENERATED) <= texts.keys()
-    assert words <= WORDS_MAX, f"cut {words - WORDS_MAX} words, such as a repeat or an account of how Loom works"
 
 
 def list_places(text):

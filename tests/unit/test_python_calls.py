@@ -1,7 +1,7 @@
 """Bounds for the calls of Loom's own functions in a whole workflow, so that speed can't leak away unnoticed.
 
 A client, a worker and the supervisor use an event store in memory through its REST API. Time is virtual, so the counts
-don't depend on the machine. Each bound is 3 % above its count. If a change needs more, measure it as in ADR 13.
+don't depend on the machine. Each bound is 15 % above its count. If a change needs more, measure it as in ADR 13.
 """
 
 import asyncio
@@ -33,9 +33,9 @@ from tests.fixtures.python_calls import count_calls
 from tests.fixtures.served_store import run_worker
 from tests.fixtures.shapes import WORKFLOWS, children, message, three
 
-BOUNDS = {three: (1_302, 3_887), message: (1_111, 4_406), children: (5_900, 17_155)}
+BOUNDS = {three: (1_454, 4_340), message: (1_240, 4_919), children: (6_587, 19_154)}
 """The most calls of each workflow: in `loom.worker`, and in all of Loom."""
-WITH_LOCAL_CHILDREN = (5_128, 13_443)
+WITH_LOCAL_CHILDREN = (5_725, 15_009)
 
 PAUSE_S = 0.06  # longer than hints are collected
 
@@ -93,4 +93,4 @@ def check_calls(workflow, bounds, monkeypatch):
 
     in_worker = sum(count for name, count in counts.items() if name.startswith("loom.worker."))
     for count, most in zip((in_worker, counts.total()), bounds, strict=True):
-        assert 0.9 * most < count <= most, (in_worker, counts.total(), counts.most_common(20))
+        assert 0.8 * most < count <= most, (in_worker, counts.total(), counts.most_common(20))

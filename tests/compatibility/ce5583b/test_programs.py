@@ -14,7 +14,6 @@ import loom
 from loom import old_spellings
 from loom.kernel import calls as c
 from loom.testing import Loom, run_virtually
-from loom.variables import OLD_SPELLINGS
 from loom.wire import old_spellings as of_wire
 from tests.fixtures import forking
 from tests.fixtures.cli.processes import LOOM, environ, loom_dev
@@ -246,14 +245,14 @@ def test_old_spellings_are_hidden():
 
 
 def test_upgrade_page_lists_every_old_spelling():
-    """Its table equals those of the modules."""
+    """Its table equals those of the two modules."""
     page = (
         (ROOT / "docs" / "reference" / "upgrading-early-releases.md")
         .read_text("utf-8")
         .partition("### Old spellings")[2]
         .partition("\n#")[0]
     )
-    tables = (old_spellings.PYTHON, old_spellings.OPTIONS, of_wire.MEMBERS, of_wire.ROUTES, OLD_SPELLINGS)
+    tables = (old_spellings.PYTHON, old_spellings.OPTIONS, of_wire.MEMBERS, of_wire.ROUTES, of_wire.SETTINGS)
 
     listed = re.findall(r"^\| [^|]+ \| `(.+)` \| `(.+)` \|$", page, re.MULTILINE)
 

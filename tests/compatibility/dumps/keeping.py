@@ -46,6 +46,7 @@ RELEASED = {
     "7dc88f6": ("event_store.55-timers.1-retention.4", "event-store.36", "timers.1", "retention.4"),
     "408a510": ("event_store.59-timers.1-retention.4", "event-store.39", "timers.1", "retention.4"),
     "60b9918": ("event_store.59-timers.1-retention.4", "event-store.39", "timers.1", "retention.4"),
+    "9508308": ("event_store.62-timers.1-retention.4", "event-store.39", "timers.1", "retention.4"),
 }
 """The dumps of each release, by its commit. Those of the first have the schemas to which its bridges lead."""
 

@@ -31,6 +31,7 @@ CHOSEN = {
     "sdk/**/test_django.py": "",
     "sdk/**/test_process_hosts.py": "guide_to_jobs",
     "sdk/**/test_hooks_page.py": "",
+    "sdk/test_statuses_page.py": "of_its_row",
     "sdk/**/test_slow_queries.py": "of_the_manual",
     "sdk/**/test_sentry.py": "",
     "sdk/**/test_tutorial.py": "whole_tutorial",

@@ -4,7 +4,7 @@ import httpx
 import pytest
 
 import loom
-from loom.client.values.former import derive_id
+from loom.client.derived_ids import derive_id
 from loom.errors import Invalid, NotFound
 from tests.fixtures.console_pages import crawl
 from tests.fixtures.front_door import open_door, url_of

@@ -280,11 +280,11 @@ def renew_while_the_loop_is_blocked(patch: pytest.MonkeyPatch) -> None:
 
 
 def overlook_unread_messages(monkeypatch):
-    monkeypatch.setattr("loom.worker.run.missed_messages.report_unread", lambda store, own: asyncio.sleep(0))
+    monkeypatch.setattr("loom.worker.run.run.report_unread", lambda store, own: asyncio.sleep(0))
 
 
 def overlook_open_requests(monkeypatch):
-    monkeypatch.setattr("loom.worker.run.missed_messages.report_unanswered", lambda own, names: None)
+    monkeypatch.setattr("loom.worker.run.run.report_unanswered", lambda own, names: None)
 
 
 def leave_requests_unmarked(monkeypatch):

@@ -7,8 +7,7 @@ If such an argument has an obvious meaning, as a time in the past has, Loom tole
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Mapping
-from typing import Any, TypeVar
+from typing import TypeVar
 
 E = TypeVar("E", bound=Exception)
 
@@ -47,11 +46,3 @@ def tolerate(error: Exception) -> None:
     is_tolerant = getattr(asyncio._get_running_loop(), "is_tolerant", None)
     if is_tolerant is not None and not is_tolerant():
         raise as_misuse(error)
-
-
-def rename(given: Mapping[str, Any], names: Mapping[str, str], error: type[Exception]) -> dict[str, Any]:
-    """Return `given` with today's names for old spellings. Raises `error` if it has both."""
-    for old, new in names.items():
-        if old in given and new in given:
-            raise error(f"{old} is the old spelling of {new}, and both are given: remove {old}")
-    return {names.get(name, name): value for name, value in given.items()}

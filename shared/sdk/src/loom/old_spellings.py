@@ -1,7 +1,7 @@
-"""The Python names and arguments of earlier releases, which keep working. Nothing else in Loom knows them.
+"""The Python names and arguments of earlier releases, which keep working. `wire/old_spellings.py` has the other kinds.
 
-They are added at run time, so type checkers, editors and the API reference only see today's. `wire/old_spellings.py`
-and `variables.py` have the other old spellings, and docs/reference/upgrading-early-releases.md lists them all.
+Nothing else in Loom knows them. They are added at run time, so type checkers, editors and the API reference
+only see today's. docs/reference/upgrading-early-releases.md lists them all.
 """
 
 from __future__ import annotations
@@ -21,7 +21,7 @@ from loom.client.values.annotations import read_signature
 from loom.client.workflow_ref import WorkflowRef, as_ref
 from loom.kernel.calls import audit
 from loom.kernel.model import heads
-from loom.misuse import rename
+from loom.wire.old_spellings import rename
 from loom.worker.context import Context
 from loom.worker.registry import Workflow
 from loom.worker.retry import DEFAULT_RETRY, NO_RETRY, Retry

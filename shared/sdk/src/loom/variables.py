@@ -13,15 +13,9 @@ from urllib.parse import urlsplit
 from pydantic import AfterValidator, WrapValidator
 
 from loom.kernel.model.times import FORMS, UNITS_MS, parse_duration
-from loom.misuse import rename
 from loom.text_files import read_secret_file
 
 log = logging.getLogger(__name__)
-
-OLD_SPELLINGS = {"LOOM_LIMITS_FRUITLESS_CLAIMS": "LOOM_LIMITS_CLAIMS_WITHOUT_PROGRESS"}
-"""The settings of earlier releases, with today's names."""
-
-SCHEME = re.compile(r"postgres(ql)?(\+\w+)?://")
 
 
 class Variables:
@@ -173,16 +167,3 @@ def explain_invalid_url(url: str) -> str:
 
 
 ServiceUrl = Annotated[str, AfterValidator(check_url)]
-
-
-def is_database(url: str) -> bool:
-    """Return whether this is meant as the URL of a Postgres database."""
-    return SCHEME.match(url.strip()) is not None
-
-
-def respell_settings(environ: Mapping[str, str], error: type[Exception]) -> Mapping[str, str]:
-    """Return the environment with today's names of settings. Raises `error` if one is set under both names."""
-    used = {old: new for old, new in OLD_SPELLINGS.items() if environ.get(old)}
-    for old, new in used.items():
-        logging.getLogger("loom.old_spellings").warning("%s is an old spelling of Loom: write %s", old, new)
-    return rename({name: value for name, value in environ.items() if value}, used, error) if used else environ

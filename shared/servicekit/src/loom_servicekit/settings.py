@@ -12,7 +12,8 @@ from typing import Annotated, Any, Literal, TypeVar, Union, get_args, get_origin
 
 from pydantic import Field, TypeAdapter, ValidationError
 
-from loom.variables import Variables, respell_settings
+from loom.variables import Variables
+from loom.wire.old_spellings import respell_settings
 
 Settings = TypeVar("Settings")
 

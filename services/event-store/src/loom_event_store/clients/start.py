@@ -9,7 +9,7 @@ from typing import Any
 
 from starlette.responses import Response
 
-from loom.client.values.former import derive_id
+from loom.client.derived_ids import derive_id
 from loom.errors import Contended
 from loom.ids import Chain, ExecutionId
 from loom.kernel import calls as c

@@ -7,6 +7,7 @@ from dataclasses import asdict
 from typing import Any
 
 from loom.client.event_logs import read_between
+from loom.client.timelines import make_record, read_step_rows
 from loom.errors import Gone
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import NULL, split_members
@@ -40,8 +41,6 @@ CURSOR = Parameter(
 
 async def list_steps(backend: Backend, request: ClientRequest) -> dict[str, Any]:
     """Return a page of the newest run's steps. Raises NotFound, Deleted, or Gone for the cursor of another run."""
-    from loom.client.timelines import make_record, read_step_rows  # a library that lists no steps never imports them
-
     head = await backend.ask(c.ReadHead(namespace=request.namespace, execution_id=request.execution_id))
     require_not_deleted(head, request.execution_id)
     run, after = request.get(CURSOR) or (head.incarnation, 0)

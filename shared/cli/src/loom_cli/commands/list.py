@@ -10,12 +10,15 @@ from itertools import zip_longest
 from typing import Any
 
 from loom import ids
+from loom.client.inputs import search_inputs
 from loom.client.lists import STORED, read_page, split_workflow
 from loom.errors import Invalid, LoomError
 from loom.kernel import calls as c
+from loom.kernel.inputs.text import format_search, index_matches
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.records import Meta
 from loom.kernel.model.times import read_moment
+from loom.kernel.text.pauses import format_paused
 from loom.kernel.text.tallies import format_failed
 from loom.kernel.text.times import show_duration, show_second
 from loom.stores.event_store import EventStore, iterate_pages
@@ -23,6 +26,9 @@ from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TableBlock
+from loom_cli.frame.upcoming import list_upcoming
+from loom_cli.frame.values import open_values
+from loom_cli.loading.targets import load_codec
 
 PAGE_MAX = 500
 
@@ -60,8 +66,6 @@ def declare_filters(parser: ArgumentParser, names: Collection[str]) -> None:
 
 async def _list(args: Namespace, session: Session) -> Exit:
     if args.scheduled or args.retrying:
-        from loom_cli.frame.upcoming import list_upcoming  # a plain list would wait for this import, too
-
         return await list_upcoming(args, session)
     if args.search is not None:
         return await _search(args, session)
@@ -87,8 +91,6 @@ async def _list(args: Namespace, session: Session) -> Exit:
 
 async def say_pauses(store: EventStore, namespace: str, output: Output) -> None:
     """Name the pauses in force, because a held execution only shows as parked."""
-    from loom.kernel.text.pauses import format_paused
-
     with suppress(LoomError):  # an older server has no pauses, and a key may lack the scope `read`
         for pause in (await store.ask(c.ListPauses(namespace=ids.Namespace(namespace)))).items:
             output.say(format_paused(pause))
@@ -96,11 +98,6 @@ async def say_pauses(store: EventStore, namespace: str, output: Output) -> None:
 
 async def _search(args: Namespace, session: Session) -> Exit:
     # A plain list would wait for these imports, too.
-    from loom.client.inputs import search_inputs
-    from loom.kernel.inputs.text import format_search, index_matches
-    from loom_cli.frame.values import open_values
-    from loom_cli.loading.targets import load_codec
-
     if args.counts:
         raise Invalid("--counts counts all executions, so it can't be combined with --search: leave one out")
     output = session.output

@@ -6,6 +6,7 @@ import os
 from datetime import timedelta
 from pathlib import Path
 
+from loom.buckets.folder import Folder
 from loom.buckets.port import Bucket
 from loom.buckets.settings import BUCKET, S3Settings, check_location, read_s3_settings
 from loom.extras import explain_missing
@@ -21,8 +22,6 @@ Location = str | os.PathLike[str] | Bucket
 def open_bucket(location: str, s3: S3Settings, timeout: timedelta | None = None) -> Bucket:
     """Return the folder or the bucket at this location. Sends no request."""
     if (found := BUCKET.fullmatch(location)) is None:
-        from loom.buckets.folder import Folder
-
         return Folder(Path(location))
     try:
         from loom.buckets.s3 import S3Bucket

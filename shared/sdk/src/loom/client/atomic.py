@@ -8,8 +8,8 @@ from typing import Any
 from asgiref.sync import sync_to_async
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
 
+from loom.client.deferred import check_start
 from loom.client.destinations import Destination, Offers
-from loom.client.outgoing import check_start
 from loom.client.packed_start import PackedStart
 
 

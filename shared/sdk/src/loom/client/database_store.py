@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, Self, TypeVar, cast
 from weakref import WeakSet
 
 from loom.client.background import PerProcess, has_greenlets
+from loom.client.loop_thread import LoopThread
 from loom.errors import StoreUnavailable
 from loom.extras import requiring_extra
 from loom.kernel import calls as c
@@ -18,7 +19,7 @@ from loom.kernel.calls.reruns import may_rerun
 from loom.retention.erasures import Erase
 from loom.retention.sweeps import SweepNow
 from loom.stores.event_store import EventStore, SharedStore, add_doubt, is_enough
-from loom.variables import SCHEME
+from loom.stores.urls import SCHEME
 
 if TYPE_CHECKING:
     from concurrent.futures import Future
@@ -97,8 +98,6 @@ class _Connection:
     """The thread on which a process talks to one database."""
 
     def __init__(self, url: str, *, creates: bool) -> None:
-        from loom.client.loop_thread import LoopThread
-
         self.users: WeakSet[DatabaseStore] = WeakSet()
         self.thread = LoopThread("loom-client", partial(_open, url, creates=creates))
         self._opened: Future[EventStore] = self.thread.start()

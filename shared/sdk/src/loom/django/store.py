@@ -16,7 +16,7 @@ from loom.django import project
 from loom.embedding import embedded
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
-from loom.variables import is_database
+from loom.stores.urls import is_database
 
 A = TypeVar("A")
 

@@ -7,9 +7,9 @@ from collections.abc import Awaitable, Callable, Coroutine
 from functools import partial
 from typing import Any, ParamSpec, overload
 
-from loom.client.background import finish
+from loom.client.deferred import LargeValues, finish
 from loom.client.executions import Client
-from loom.client.outgoing import LargeValues, Outgoing
+from loom.client.outgoing import Outgoing
 from loom.client.values.converter import Converter
 from loom.client.values.storage import Values
 from loom.client.workflow_ref import WorkflowRef, as_ref

@@ -1,12 +1,12 @@
-"""The requests, routes and records of earlier releases, which the services still read.
+"""The requests, routes, settings and records of earlier releases, which the services still read.
 
 They are apart from the old spellings of the Python API, whose module imports the whole worker.
-`loom/variables.py` has those of settings.
 """
 
 from __future__ import annotations
 
 import json
+import logging
 import re
 from collections.abc import Mapping, MutableMapping
 from typing import Any
@@ -14,11 +14,12 @@ from typing import Any
 from loom import errors
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.model.store_limits import Limits
-from loom.misuse import rename
 from loom.wire import codec
 from loom.wire.members import carried_in, fields_of
 from loom.wire.paths import Path
 from loom.wire.scanner import scan
+
+logger = logging.getLogger("loom.old_spellings")
 
 MEMBERS = {
     "about": "kind",
@@ -28,6 +29,7 @@ MEMBERS = {
     "release": "ignore_outcomes",
 }
 ROUTES = {"/v1/duties/": "/v1/leader-leases/"}
+SETTINGS = {"LOOM_LIMITS_FRUITLESS_CLAIMS": "LOOM_LIMITS_CLAIMS_WITHOUT_PROGRESS"}
 
 _CREDENTIALS = ("credential", "sender")
 _find_old_member = re.compile(f'"({"|".join(MEMBERS)})"'.encode()).search
@@ -76,6 +78,22 @@ def respell_route(scope: MutableMapping[str, Any]) -> None:
             scope["raw_path"] = scope["raw_path"].replace(old.encode(), new.encode(), 1)
 
 
+def respell_settings(environ: Mapping[str, str], error: type[Exception]) -> Mapping[str, str]:
+    """Return the environment with today's names of settings. Raises `error` if one is set under both names."""
+    used = {old: new for old, new in SETTINGS.items() if environ.get(old)}
+    for old, new in used.items():
+        logger.warning("%s is an old spelling of Loom: write %s", old, new)
+    return rename({name: value for name, value in environ.items() if value}, used, error) if used else environ
+
+
 def respell_record(text: str) -> str:
     """Return a manifest or a sweep's report as retention writes it today. They contain no payloads."""
     return text.replace('"ending":', '"final_status":')
+
+
+def rename(given: Mapping[str, Any], names: Mapping[str, str], error: type[Exception]) -> dict[str, Any]:
+    """Return `given` with new names for old ones. Raises `error` if it has both."""
+    for old, new in names.items():
+        if old in given and new in given:
+            raise error(f"{old} is the old spelling of {new}, and both are given: remove {old}")
+    return {names.get(name, name): value for name, value in given.items()}

@@ -345,11 +345,14 @@ class Database:
                 await self._pool.expire_connections()
             raise _translate(error, began=True) from error
         finally:
-            try:
-                await self._pool.release(connection, timeout=self._call_s)
-            except FAULTS:
-                # The caller still gets the result of its work.
-                abort(connection)
+            await self._release(connection)
+
+    async def _release(self, connection: Connection) -> None:
+        """Return the connection to the pool. If that fails, the caller still gets the result of its work."""
+        try:
+            await self._pool.release(connection, timeout=self._call_s)
+        except FAULTS:
+            abort(connection)
 
     async def _acquire(self, deadline: float) -> Connection:
         began_at = time.perf_counter()

@@ -14,11 +14,11 @@ from urllib.parse import quote, unquote
 
 from pydantic import AfterValidator
 
-from loom import variables
+from loom.stores import urls
 from loom.variables import KEEPS_FILE
 
 CONNECT_S = 5.0
-SCHEME = f"^{variables.SCHEME.pattern}"
+SCHEME = f"^{urls.SCHEME.pattern}"
 ENCODE = "percent-encode special characters in the password, such as # as %23, / as %2F, ? as %3F, @ as %40, % as %25"
 
 WITHOUT_EFFECT = frozenset(

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 from difflib import get_close_matches
 
-from loom.variables import OLD_SPELLINGS
+from loom.wire.old_spellings import SETTINGS as OLD_SPELLINGS
 
 PREFIX = "LOOM_"
 KEEP = "LOOM_KEEP_"

@@ -11,7 +11,6 @@ import pytest
 import loom
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
-from loom.kernel.explain import why as explain_why
 from loom.kernel.model.gates import FEATURES, REPLAY_7
 from loom.kernel.rules import end
 from loom.testing import Loom, run_virtually
@@ -20,7 +19,7 @@ from loom.worker.attempts.attempts import Attempts
 from loom.worker.commands import cancels
 from loom.worker.event_loop.blocks import Block
 from loom.worker.replay import child_waits
-from loom.worker.run import cancelled_steps
+from loom.worker.run import cancelled_steps, other_executions
 from loom.worker.warm import Warm
 from tests.fixtures.audits import assert_consistent
 from tests.fixtures.mutants.mutant import always_false, always_true, no_op
@@ -971,11 +970,11 @@ MUTANTS = {
         test_an_approval_is_withdrawn_before_the_children_have_ended,
     ),
     "never stuck": (
-        (explain_why, "is_stuck", always_false),
+        (other_executions, "is_stuck", always_false),
         lambda: test_a_timeout_does_not_wait_for_a_child_without_a_worker("stopped"),
     ),
     "always stuck": (
-        (explain_why, "is_stuck", always_true),
+        (other_executions, "is_stuck", always_true),
         test_a_timeout_waits_for_a_child_whose_worker_is_full,
     ),
     "only cancelled steps": (

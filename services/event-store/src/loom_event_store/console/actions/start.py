@@ -7,8 +7,8 @@ from dataclasses import replace
 from htpy import Node, a, div, span
 from starlette.responses import Response
 
+from loom.client.derived_ids import derive_id
 from loom.client.start_checks import locate_doubt
-from loom.client.values.former import derive_id
 from loom.client.values.storage import Values
 from loom.errors import Invalid, NotFound
 from loom.ids import ExecutionId, WorkflowKey

@@ -85,7 +85,7 @@ async def _check_server(
 
 async def _check_dependencies(settings: DoctorSettings, url: str) -> list[Finding]:
     """Check the database, the brokers, the keys and the trace collector, which this command reaches directly."""
-    from loom.variables import is_database
+    from loom.stores.urls import is_database
     from loom_cli.commands.doctor.checks.access import check_access
     from loom_cli.commands.doctor.checks.brokers import check_brokers
     from loom_cli.commands.doctor.checks.database import check_database, check_embedded_database

@@ -1,7 +1,4 @@
-"""The conversions of the replay rules 1 to 3. They lose data, but any change would break the replay of such logs.
-
-Derived ids use the digest of those rules, and must not change either.
-"""
+"""The conversions of the replay rules 1 to 3. They lose data, but any change would break the replay of such logs."""
 
 from __future__ import annotations
 
@@ -10,7 +7,6 @@ import hashlib
 import inspect
 import json
 import logging
-import re
 from collections.abc import Callable, Mapping
 from functools import lru_cache
 from typing import Any, get_type_hints
@@ -21,15 +17,11 @@ from pydantic.errors import PydanticUserError
 from pydantic_core import to_jsonable_python
 
 from loom.kernel.model.raw_json import RawJson
-from loom.kernel.store.validation import NEW_ID
 
 logger = logging.getLogger("loom.client.payloads")
 
 _hints: WeakKeyDictionary[Callable[..., Any], Mapping[str, Any]] = WeakKeyDictionary()
 _dump_sorted = json.JSONEncoder(sort_keys=True, separators=(",", ":"), allow_nan=False).encode
-
-_NOT_IN_IDS = re.compile(r"[^A-Za-z0-9._-]+")
-"""Derived ids have no colon. With another spelling, a start that is repeated after an upgrade would run twice."""
 
 
 def encode_value(value: Any) -> RawJson:
@@ -50,12 +42,6 @@ def digest_value(value: Any) -> str:
     """Return a hash of the value's JSON, 32 hexadecimal digits. The order of object keys doesn't matter."""
     text = _dump_sorted(_plain(value))
     return hashlib.sha256(text.encode()).hexdigest()[:32]
-
-
-def derive_id(workflow: str, key: str) -> str:
-    """Return the id of a start that names none. If ids can't contain the name, the digest tells workflows apart."""
-    prefix = _NOT_IN_IDS.sub("_", workflow)[: NEW_ID.longest - 17]
-    return f"{prefix}-{digest_value(key if prefix == workflow else [workflow, key])[:16]}"
 
 
 def decode_value(value: Any, annotation: Any) -> Any:

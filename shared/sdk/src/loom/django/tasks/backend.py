@@ -17,7 +17,7 @@ from django.utils.crypto import get_random_string
 
 import loom
 import loom.django
-from loom.client.background import finish
+from loom.client.deferred import finish
 from loom.clock import ms_of
 from loom.django.tasks.attempts import describe_failure
 from loom.django.tasks.calls import allow_if_of_setup, describe_call, import_task, make_result, set_members

@@ -286,7 +286,7 @@ class Attempts:
     @property
     def has_cancelled(self) -> bool:
         """True while a step runs that is cancelled, or began before a cancel request. A thread can't be stopped."""
-        return bool(self._leaving or (self._unwanted and any(not running.has_left for running in self._unwanted)))
+        return bool(self._leaving) or any(not running.has_left for running in self._unwanted)
 
     @property
     def has_outlived(self) -> bool:

@@ -36,5 +36,5 @@ class Deadlines:
 
     def take_due(self, now: Instant) -> Command | None:
         """Remove and return the command that is due first, or None if none is due yet."""
-        first = self.due_at if self._heap else None
+        first = self.due_at
         return None if first is None or first > now else heapq.heappop(self._heap)[-1]

@@ -20,7 +20,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
-from loom.client.background import finish
+from loom.client.deferred import finish
 from loom.client.values.annotations import read_signature
 from loom.client.values.converter import Packed
 from loom.client.values.iterators import read_iterators
