@@ -45,6 +45,35 @@ def test_the_port_of_a_worker_serves_the_counter_of_the_manual(tmp_path, has_fol
     assert max(Counter((sample.name, str(sample.labels)) for sample in scrape.samples).values()) == 1
 
 
+KILLED = """
+import os, signal, loom, prometheus_client
+
+BUSY = prometheus_client.Gauge("busy", "", multiprocess_mode="livesum")
+BUSY.set(0)
+
+@loom.job(process=True, retry=loom.Retry(1))
+def crash() -> None:
+    BUSY.inc()
+    os.kill(os.getpid(), signal.SIGKILL)
+"""
+
+
+@pytest.mark.exhaustive
+def test_a_live_gauge_forgets_a_killed_process(tmp_path):
+    """The job has had no chance to count itself out."""
+    (tmp_path / "jobs.py").write_text(KILLED)
+    (tmp_path / "counts").mkdir()
+    (port,) = keepable_ports(1)
+
+    with loom_dev(tmp_path) as (_, started):
+        variables = {"LOOM_URL": started["url"], "PROMETHEUS_MULTIPROC_DIR": str(tmp_path / "counts")}
+        with run_worker(tmp_path, "jobs.py", "--metrics-port", str(port), **variables):
+            assert "SIGKILL" in loom("start", "crash", "--wait", cwd=tmp_path, LOOM_URL=started["url"]).stderr
+            scrape = Scrape.of([port])
+
+    assert [sample.value for sample in scrape.samples if sample.name == "busy"] == [0]
+
+
 @pytest.fixture
 def registry(monkeypatch):
     """Replace the default registry."""

@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Callable, Iterable
-from concurrent.futures import ThreadPoolExecutor
 from typing import Any, TypeVar
 
 from loom.kernel.calls.reruns import RERUN_MS
 from loom.kernel.model.heads import Head
+from loom.threads import Threads, call_off_loop
 from loom_event_store.postgres.statements import From, Statements, return_row
 
 SHORT_BYTES = 64 << 10  # of all locked logs; a thread would cost more than deciding on these
 
 T = TypeVar("T")
 
-_THREAD = ThreadPoolExecutor(1, "loom-reruns")  # further threads would only take turns from the event loop
+_THREAD = Threads(1, "loom-reruns")  # further threads would only take turns from the event loop
 
 
 class LongStatements(Statements):
@@ -26,7 +25,7 @@ class LongStatements(Statements):
         return await self.compute(lambda: tuple(map(of, found))) if found else ()
 
     async def compute(self, work: Callable[[], T]) -> T:
-        return await asyncio.get_running_loop().run_in_executor(_THREAD, work)
+        return await call_off_loop(work, _THREAD)
 
 
 async def prepare_rerun(statements: Statements, heads: Iterable[Head | None]) -> Statements:

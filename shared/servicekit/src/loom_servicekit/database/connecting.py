@@ -18,6 +18,7 @@ from typing import Any, cast
 import asyncpg
 
 from loom.errors import StoreUnavailable
+from loom.threads import NoThreadError
 from loom.variables import read_again
 from loom_servicekit.database.hosts import Hosts
 from loom_servicekit.database.probes import COMMAND_GONE_MS, start_probes
@@ -253,5 +254,7 @@ def _explain_failure(error: OSError) -> str:
             return f"{UNREACHABLE} (its host name isn't known): check the URL's host, and DNS"
         case TimeoutError():
             return NO_RESPONSE
+        case NoThreadError():
+            return f"{UNREACHABLE} (no thread is free to look up its host name): raise the limit on processes"
     why = errno.errorcode.get(error.errno or 0, "the connection failed")
     return f"{UNREACHABLE} ({why}): check that it runs, and the URL's host and port"

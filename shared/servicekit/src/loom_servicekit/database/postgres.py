@@ -57,6 +57,7 @@ Work = Callable[[Connection], Awaitable[_T]]
 
 STALE_READS = "reads reach a standby of the database, so new executions may be reported as not found"
 USE_PRIMARY = "point the URL at the primary, or in Pgpool-II set load_balance_mode = off"
+COMMIT_DURABLY = "use `ALTER ROLE ... SET synchronous_commit = on` with Loom's role, and restart Loom"
 
 ISOLATION_WRONG = "LM001"
 MEANINGS: dict[str, tuple[type[LoomError], str]] = {
@@ -187,15 +188,18 @@ async def _close_now(pool: Pool) -> None:
 async def _check_role(connection: asyncpg.Connection[asyncpg.Record]) -> None:
     """Check on each new connection that the role's settings apply, as they do behind any pooler (H25).
 
-    Also warn of a standby, whose reads may lack the newest writes.
+    Also warn of commits that a crash can lose, and of a standby, whose reads may lack the newest writes.
     """
-    found = {row["name"]: row["value"] for row in await connection.fetch(_SQL["read_settings"].text, [*ROLE_SETTINGS])}
+    rows = await connection.fetch(_SQL["read_settings"].text, [*ROLE_SETTINGS, "fsync", "synchronous_commit"])
+    found = {row["name"]: row["value"] for row in rows}
     if (level := found["default_transaction_isolation"]) != "read committed":
         raise StoreUnavailable(
             f"new transactions would be {level.upper()}: run `loom migrate`, which configures the role"
         )
     if others := [f"{name}={found[name]}" for name, wanted in ROLE_SETTINGS.items() if found[name] != wanted]:
         _warn_of_settings(", ".join(others))
+    if found["synchronous_commit"] == "off" and found["fsync"] == "on":  # without fsync, it is a server for tests
+        _warn_of_early_commits()
     if await reads_standby(connection):
         _warn_of_standby()
 
@@ -203,6 +207,15 @@ async def _check_role(connection: asyncpg.Connection[asyncpg.Record]) -> None:
 async def reads_standby(connection: asyncpg.Connection[asyncpg.Record]) -> bool:
     """Return whether this connection's plain reads reach a standby, as a pooler that balances reads may arrange."""
     return bool(await connection.fetchval(_SQL["is_standby"].text))
+
+
+@cache  # once in each process
+def _warn_of_early_commits() -> None:
+    log.warning(
+        "Loom's connections to Postgres have synchronous_commit=off, so a crash of Postgres can lose accepted jobs "
+        "and repeat steps, even those with once=True: %s",
+        COMMIT_DURABLY,
+    )
 
 
 @cache  # once in each process

@@ -7,14 +7,14 @@ from __future__ import annotations
 
 import os
 import secrets
-import threading
 from collections.abc import Iterator, Mapping
-from contextlib import AbstractContextManager, contextmanager
+from contextlib import AbstractContextManager, contextmanager, suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from opentelemetry import trace
 
+from loom.threads import NoThreadError, start_thread
 from loom.tracing import CONTINUE_MS, set_threshold
 from loom_servicekit.settings import read_settings
 
@@ -138,6 +138,5 @@ def resource_of(service: str) -> Resource:
 
 def shut_down(provider: TracerProvider | MeterProvider) -> None:
     """Export what is left, for SHUTDOWN_S at most: a collector that doesn't answer must not keep the process alive."""
-    closing = threading.Thread(target=provider.shutdown, name="loom-telemetry", daemon=True)
-    closing.start()
-    closing.join(SHUTDOWN_S)
+    with suppress(NoThreadError):  # the last spans aren't worth a failed exit
+        start_thread(provider.shutdown, "loom-telemetry").join(SHUTDOWN_S)

@@ -8,12 +8,14 @@ import threading
 from collections.abc import Iterable, Iterator
 from concurrent.futures import Future
 from dataclasses import dataclass
+from functools import partial
 
 from prometheus_client import REGISTRY, Metric, generate_latest, multiprocess
 from prometheus_client.openmetrics import exposition as openmetrics
 from prometheus_client.registry import Collector
 
 from loom.metrics import CATALOGUE
+from loom.threads import NoThreadError, start_thread
 
 log = logging.getLogger(__name__)
 
@@ -44,8 +46,12 @@ class UserMetrics(Collector):
         with self._lock:
             # Without this check, a collector that hangs would cost a thread for each scrape.
             if self._reading is None or self._reading.done():
-                self._reading = Future()
-                threading.Thread(target=self._read, args=(self._reading,), name="user metrics", daemon=True).start()
+                begun: Future[list[Metric]] = Future()
+                try:
+                    start_thread(partial(self._read, begun), "user metrics")
+                except NoThreadError:
+                    return []  # the next scrape tries again
+                self._reading = begun
             reading = self._reading
         try:
             return reading.result(COLLECT_S)

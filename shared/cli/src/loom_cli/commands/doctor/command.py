@@ -118,10 +118,11 @@ nothing. Each check is `ok`, `warning`, `wrong` or `not checked`. With shards, c
 - Always: the event store's clock, epoch, surfaces and features, the running services and their versions, the leader
   leases, retention times under a minute in `LOOM_KEEP_*`, whether each workflow with runnable executions has a worker,
   and whether the audit has open findings.
-- With --db-url: the URL, the server's version, `fsync` and `full_page_writes`, retention policies, the migrations, the
+- With --db-url: the URL, the server's version, the settings for durability, retention policies, the migrations, the
   keys of the tables, the oldest open snapshot, the connection pooler, and the rights, isolation level and other
   settings of the services' role. Also whether another shard claims one of this database's namespaces.
-- Otherwise, with a Postgres URL in `LOOM_URL`: `fsync`, `full_page_writes` and the oldest open snapshot.
+- Otherwise, with a Postgres URL in `LOOM_URL`: the oldest open snapshot, and the settings for durability. These are
+  `fsync`, `full_page_writes` and `synchronous_commit`.
 - With `LOOM_KAFKA_BOOTSTRAP`: the Kafka topics.
 - With `OTEL_EXPORTER_OTLP_ENDPOINT`: whether the trace collector accepts an export.
 - With `LOOM_ACCESS_KEYS` or `LOOM_ACCESS_JWKS`: whether these sources can be read and have usable keys.

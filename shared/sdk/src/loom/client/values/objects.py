@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import hashlib
 import secrets
 from collections.abc import Awaitable, Callable
@@ -16,6 +15,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES
 from loom.kernel.model.objects import ObjectName, Pointer, check_pointer
 from loom.kernel.model.store_limits import Limits
+from loom.threads import call_off_loop
 
 THREAD_BYTES = 1 << 20
 
@@ -97,5 +97,6 @@ class Objects:
 
 async def _digest(data: bytes) -> str:
     """Hash much data on a thread, so that the event loop stays free."""
-    hashed = hashlib.sha256(data) if len(data) < THREAD_BYTES else await asyncio.to_thread(hashlib.sha256, data)
-    return hashed.hexdigest()
+    if len(data) < THREAD_BYTES:
+        return hashlib.sha256(data).hexdigest()
+    return await call_off_loop(lambda: hashlib.sha256(data).hexdigest())

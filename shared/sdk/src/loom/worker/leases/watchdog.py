@@ -20,6 +20,7 @@ from loom.ids import Credential, ExecutionRef, Incarnation
 from loom.worker.attempts.attempts import run_attempt
 from loom.worker.leases.process import OwnProcess
 from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.step_calls.output import divert_unread_output
 
 TICK_S = 0.25
 NAMED_AFTER_S = 1.0
@@ -61,6 +62,13 @@ class Watchdog:
     async def watch(self, release_all: ReleaseAll) -> None:
         """Watch until cancelled. Call this on another thread's loop, the one that waits for `is_responsive`."""
         self.is_responsive.set()
+        try:
+            await self._watch(release_all)
+        finally:
+            if self._process:
+                self._process.stop_watching()
+
+    async def _watch(self, release_all: ReleaseAll) -> None:
         while True:
             self._loop.call_soon_threadsafe(self._on_response)
             await asyncio.sleep(self._tick_s)
@@ -71,6 +79,8 @@ class Watchdog:
                     self._loop.call_soon_threadsafe(self._process.restore_interrupt)
             else:
                 self._silent_s += self._tick_s
+            if self._process:
+                divert_unread_output()
             self._check_loop()
             if self._process and (reason := self._process.why_end(self._silent_s, self._tick_s)):
                 await self._end(self._process, reason, release_all)

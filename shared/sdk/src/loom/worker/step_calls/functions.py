@@ -13,7 +13,7 @@ from typing import Any
 
 from loom.hooks import Hook, await_within, call_within
 from loom.worker.step_calls.forks import end_forks_here
-from loom.worker.step_calls.threads import StepThreads
+from loom.worker.step_calls.threads import StepThreads, outwait_shortage
 
 Submit = Callable[[Callable[[], Any]], Future[Any]]
 """Starts a call in some thread."""
@@ -38,7 +38,7 @@ async def call_function(
     if inspect.iscoroutinefunction(function):
         return await await_within(hooks, partial(_await_on_loop, call, finish))
     in_thread = partial(contextvars.copy_context().run, call_within, hooks, partial(call_in_thread, call, finish))
-    result = await _await_thread(submit(in_thread))
+    result = await _await_thread(await outwait_shortage(partial(submit, in_thread)))
     if inspect.isawaitable(result):
         return await await_within(hooks, partial(_await_on_loop, lambda: result, finish))
     return result

@@ -4,15 +4,19 @@ from __future__ import annotations
 
 import asyncio
 import math
-import threading
 from collections.abc import Callable
 from concurrent.futures import Executor, Future
+from contextlib import suppress
 from functools import partial
 from queue import SimpleQueue
 from typing import Any, ParamSpec, TypeVar
 
+from loom.threads import NoThreadError, start_thread
+
 OVERDUE_S = 60.0  # after the end of its attempt, a thread counts as hung, and may give up its place
 STUCK_S = 5.0  # for hung threads to notice that their attempt has ended, before a worker counts as stuck
+SHORTAGE_S = 15.0  # for the system to allow a thread or a process; a longer shortage fails the attempt
+SHORTAGE_LOOK_S = 0.1
 HUNG_THREADS = 100  # without a place, by default; each may keep a connection and memory
 
 P = ParamSpec("P")
@@ -25,26 +29,28 @@ class StepThreads(Executor):
     def __init__(self, most: int) -> None:
         self._most: float = most
         self._made = 0
-        self._idle = threading.Semaphore(0)
+        self._open: set[Future[Any]] = set()  # the calls that wait or run
         self._work: SimpleQueue[tuple[Future[Any], Callable[[], Any]] | None] = SimpleQueue()
 
     def submit(self, function: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Future[R]:
+        """Raises NoThreadError if the call needs a thread that the system refuses. The function then never runs."""
+        self._start_threads(len(self._open) + 1)
         future: Future[R] = Future()
+        self._open.add(future)
         self._work.put((future, partial(function, *args, **kwargs)))
-        if not self._idle.acquire(blocking=False) and self._made < self._most:
-            self._start_thread()
         return future
 
     def grow_to(self, most: int) -> None:
         """Raise the limit, to replace threads that hang. Call this from the thread that calls `submit`."""
-        while self._most < most:
-            self._most += 1
-            self._start_thread()  # at once, because `_idle` may count too many after a call has met the limit
-            self._idle.release()
+        if self._most < most:
+            self._most = most
+            with suppress(NoThreadError):  # the next `submit` tries again
+                self._start_threads(len(self._open))
 
-    def _start_thread(self) -> None:
-        self._made += 1
-        threading.Thread(target=self._run, name=f"loom-step-{self._made}", daemon=True).start()
+    def _start_threads(self, wanted: int) -> None:
+        while self._made < min(wanted, self._most):
+            start_thread(self._run, f"loom-step-{self._made + 1}")
+            self._made += 1
 
     def shutdown(self, wait: bool = False, *, cancel_futures: bool = False) -> None:
         """End the threads after all submitted calls. Returns at once and cancels nothing, whatever the arguments."""
@@ -55,8 +61,21 @@ class StepThreads(Executor):
     def _run(self) -> None:
         while (work := self._work.get()) is not None:
             _do(*work)
+            self._open.discard(work[0])
             del work  # otherwise its result would stay in memory until the next call
-            self._idle.release()
+
+
+async def outwait_shortage(start: Callable[[], R]) -> R:
+    """Return the thread or process that `start` starts, and try again while the system refuses it.
+
+    A short shortage would otherwise use up the attempts of healthy steps. Raises the refusal after SHORTAGE_S.
+    """
+    for _ in range(round(SHORTAGE_S / SHORTAGE_LOOK_S)):
+        try:
+            return start()
+        except BlockingIOError:
+            await asyncio.sleep(SHORTAGE_LOOK_S)
+    return start()
 
 
 def _do(future: Future[Any], call: Callable[[], Any]) -> None:

@@ -8,6 +8,7 @@ from collections.abc import AsyncIterator, Callable, Collection
 from contextlib import asynccontextmanager
 
 from loom.kernel.model.heads import Head
+from loom.worker.step_calls.threads import outwait_shortage
 from loom.worker.step_options.processes import Address
 from loom.worker.step_processes import keeper
 from loom.worker.step_processes.numbers import ProcessNumber
@@ -35,7 +36,7 @@ class Borrower(Demand):
         """Wait for a process that has loaded the step. Raises the errors of the import, and OSError."""
         await self._pool.begin_loan(self, on_wait)
         try:
-            process = self._pool.find_process()
+            process = await outwait_shortage(self._pool.find_process)
             try:
                 await process.load(step)
                 yield process
@@ -139,7 +140,8 @@ class ProcessPool:
                 waiter.set_result(None)
 
     def find_process(self) -> StepProcess:
-        """Return an idle process, or start one."""
+        """Return an idle process, or start one. Raises BlockingIOError if the system refuses a thread or a process."""
+        self.watch.start()
         process = self.watch.take_idle()
         if process is None:
             process = StepProcess(self._first_growths, self._read_growth_max)

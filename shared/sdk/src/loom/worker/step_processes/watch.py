@@ -12,6 +12,7 @@ from concurrent import futures
 from contextlib import suppress
 from pathlib import Path
 
+from loom.threads import start_thread
 from loom.worker.step_processes import keeper
 from loom.worker.step_processes.process import StepProcess
 from loom.worker.step_processes.sizes import Memory, count_spare
@@ -40,7 +41,12 @@ class ProcessWatch:
         self._idle_since: dict[StepProcess, float] = {}  # the last one is the warmest
         self._room_at = time.monotonic()  # of the last look that has found enough memory
         self._closed = threading.Event()
-        threading.Thread(target=self._watch, name="loom-processes", daemon=True).start()
+        self._thread: threading.Thread | None = None
+
+    def start(self) -> None:
+        """Start the thread, unless it runs. Raises NoThreadError."""
+        if self._thread is None:
+            self._thread = start_thread(self._watch, "loom-processes")
 
     def add(self, process: StepProcess) -> None:
         """Watch a new process."""

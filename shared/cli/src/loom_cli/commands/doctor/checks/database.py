@@ -11,7 +11,7 @@ from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database.connecting import NO_BINDING, VERIFY
 from loom_servicekit.database.inspection import DURABILITY, Inspection, OpenSnapshot, inspect_database
 from loom_servicekit.database.migrations import RESTORE_AGAIN, Record, migrations_of, why_different
-from loom_servicekit.database.postgres import STALE_READS, USE_PRIMARY
+from loom_servicekit.database.postgres import COMMIT_DURABLY, STALE_READS, USE_PRIMARY
 from loom_servicekit.database.roles import ROLE_SETTINGS
 from loom_servicekit.database.sqlite import NEWER, why_too_old
 from loom_servicekit.database.urls import parse_url
@@ -75,8 +75,12 @@ def _check_durability(inspection: Inspection) -> Finding:
     """Only warn, because a server for tests may do without."""
     if off := ", ".join(f"{name}=off" for name in DURABILITY if inspection.settings[name] == "off"):
         found = f"{off}, so a power failure can lose acknowledged writes"
-        return warn("durability", found, "set each to on in the server's configuration")
-    return ok("durability", f"{' and '.join(DURABILITY)} are on")
+        fix = "set each to on in the server's configuration"
+        if inspection.settings["synchronous_commit"] == "off":
+            # An application may have turned it off on purpose, and only Loom's role needs it.
+            fix += f"; for synchronous_commit, {COMMIT_DURABLY}"
+        return warn("durability", found, fix)
+    return ok("durability", "fsync and full_page_writes are on, and so is synchronous_commit")
 
 
 def _check_role(inspection: Inspection) -> Iterator[Finding]:

@@ -1,0 +1,102 @@
+"""Threads on a system that may refuse them, such as a pod at its limit of processes.
+
+Python's executor queues a call before it starts a thread. If that fails, the caller gets an error, and the call still
+runs later. Here a call that was refused never runs.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import errno
+import threading
+from collections.abc import Callable
+from concurrent.futures import Executor, Future, ThreadPoolExecutor
+from contextvars import copy_context
+from functools import partial
+from typing import Any, ParamSpec, TypeVar
+
+REFUSAL = "can't start new thread"  # as Python words it
+ADVICE = "raise the limit on processes or memory, or lower the worker's concurrency"
+
+P = ParamSpec("P")
+R = TypeVar("R")
+
+
+class NoThreadError(BlockingIOError, RuntimeError):
+    """The system has refused a thread.
+
+    Python raises a RuntimeError for that. This is also the OSError of a refused process, so that a connection whose
+    host name can't be looked up is retried like any other.
+    """
+
+
+def start_thread(target: Callable[[], object], name: str) -> threading.Thread:
+    """Start a thread that doesn't keep the process from exiting. Raises NoThreadError."""
+    thread = threading.Thread(target=target, name=name, daemon=True)
+    try:
+        thread.start()
+    except RuntimeError as error:
+        raise _translate(error) from None
+    return thread
+
+
+def start_loop_thread(loop: asyncio.AbstractEventLoop, run: Callable[[], object], name: str) -> threading.Thread:
+    """Start the thread that will `run` a new loop. Raises NoThreadError, and then closes the loop."""
+    guard_default_executor(loop)
+    try:
+        return start_thread(run, name)
+    except NoThreadError:
+        loop.close()
+        raise
+
+
+class Threads(ThreadPoolExecutor):
+    """An executor that never runs a call for which `submit` has raised an error, such as NoThreadError."""
+
+    def submit(self, fn: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Future[R]:
+        is_accepted: Future[bool] = Future()
+
+        def call_if_accepted() -> Any:
+            return fn(*args, **kwargs) if is_accepted.result() else None
+
+        call = None
+        try:
+            call = super().submit(call_if_accepted)
+        except RuntimeError as error:
+            raise _translate(error) from None
+        finally:
+            is_accepted.set_result(call is not None)
+        return call
+
+
+def guard_default_executor(loop: asyncio.AbstractEventLoop) -> None:
+    """Let `asyncio.to_thread` use `Threads` on this loop, unless the program has chosen an executor of its own."""
+    if not isinstance(loop, asyncio.BaseEventLoop):
+        return  # uvloop doesn't show which executor it has
+    current = getattr(loop, "_default_executor", None)
+    is_of_asyncio = type(current) is ThreadPoolExecutor and current._thread_name_prefix == "asyncio"
+    if current is None or is_of_asyncio:
+        loop.set_default_executor(Threads(thread_name_prefix="asyncio"))
+
+
+async def call_off_loop(call: Callable[[], R], threads: Executor | None = None) -> R:
+    """Make a short blocking call in a thread. If the system refuses the thread, block the loop instead of failing."""
+    turn = threading.Lock()  # whoever takes it makes the call, because the program's executor may keep a refused one
+
+    def call_once() -> Any:
+        return call() if turn.acquire(blocking=False) else None
+
+    try:
+        running = asyncio.get_running_loop().run_in_executor(threads, partial(copy_context().run, call_once))
+    except RuntimeError as error:
+        if REFUSAL not in str(error) or not turn.acquire(blocking=False):
+            raise
+        return call()
+    result: R = await running
+    return result
+
+
+def _translate(error: RuntimeError) -> RuntimeError:
+    if REFUSAL in str(error):
+        return NoThreadError(errno.EAGAIN, f"{REFUSAL}: {ADVICE}")
+    return error
