@@ -6,6 +6,7 @@ DRIVERS = {"sqlite3", "asyncpg"}
 SPEAKS_SQL = (
     "services/event-store/src/loom_event_store/postgres/",
     "services/event-store/src/loom_event_store/sqlite/",
+    "shared/servicekit/src/loom_servicekit/database/addresses.py",
     "shared/servicekit/src/loom_servicekit/database/connecting.py",
     "shared/servicekit/src/loom_servicekit/database/frugal_pool.py",
     "shared/servicekit/src/loom_servicekit/database/hosts.py",

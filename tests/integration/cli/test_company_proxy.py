@@ -14,8 +14,10 @@ from aiohttp import web
 from aiohttp.test_utils import RawTestServer
 from cryptography.hazmat.primitives.asymmetric import ec
 from jwt.algorithms import ECAlgorithm
+from yarl import URL
 
 import loom
+from loom.client.http.forward_proxy import is_direct
 from loom.errors import StoreUnavailable
 from loom_cli.exits import Exit
 from loom_cli.frame.command import connect
@@ -108,6 +110,18 @@ async def test_loopback_and_the_hosts_in_no_proxy_are_reached_directly(host, dir
 
     assert listed == (0, None)
     assert seen == []
+
+
+@pytest.mark.parametrize(
+    ("host", "is_listed"),
+    [("192.0.2.7", True), ("192.0.3.7", False), ("[2001:db8::7]", True), ("[2001:db9::7]", False), (HOST, False)],
+)
+def test_no_proxy_may_have_address_ranges(host, is_listed, monkeypatch):
+    """Clusters list the range of their pods there. Nothing connects in this test."""
+    monkeypatch.delenv("no_proxy", raising=False)
+    monkeypatch.setenv("NO_PROXY", "other.test, 192.0.2.1/24,2001:db8::/32,bad/range")
+
+    assert is_direct(URL(f"http://{host}:7300")) == is_listed
 
 
 @pytest.mark.parametrize(("variable", "scheme"), [("HTTPS_PROXY", "https"), ("http_proxy", "http")])

@@ -9,7 +9,7 @@ from contextlib import asynccontextmanager
 import pytest
 
 from loom.errors import StoreUnavailable
-from loom_servicekit.database import hosts, probes
+from loom_servicekit.database import addresses, hosts, probes
 from loom_servicekit.database import postgres as pools
 from loom_servicekit.database.connecting import NO_RESPONSE, connect
 from loom_servicekit.database.postgres import open_pool
@@ -92,6 +92,45 @@ async def test_a_silent_host_is_named_beside_one_that_does_not_fit(postgres, pro
     assert refusal.value.detail == NO_RESPONSE
 
 
+@pytest.fixture
+async def silent_address(postgres, monkeypatch):
+    """Give the name db.test two addresses, of which the first never responds. Return the sockets that it accepts."""
+
+    async def look_up(name, port, **options):
+        assert name == "db.test"
+        return [(socket.AF_INET, socket.SOCK_STREAM, 6, "", (address, 0)) for address in ("127.0.0.2", "127.0.0.1")]
+
+    monkeypatch.setattr(asyncio.get_running_loop(), "getaddrinfo", look_up)
+    accepted = []
+    async with await asyncio.start_server(lambda _, writer: accepted.append(writer), "127.0.0.2", postgres.port):
+        yield accepted
+        for writer in accepted:
+            writer.close()
+
+
+@pytest.mark.exhaustive
+async def test_the_second_address_of_a_name_is_reached_and_tried_first_next_time(postgres, silent_address):
+    url = f"postgresql://postgres@db.test:{postgres.port}/postgres?connect_timeout=2"
+
+    await reach(url)
+    await reach(url)
+
+    assert len(silent_address) == 1
+
+
+async def test_a_call_with_less_time_than_the_url_moves_on_to_the_second_address(postgres, silent_address, monkeypatch):
+    monkeypatch.setattr(addresses, "SILENT_S", 0)
+    url = f"postgresql://postgres@db.test:{postgres.port}/postgres?connect_timeout=600"
+    first = asyncio.create_task(reach(url))
+    await until(lambda: silent_address)
+    first.cancel()
+    await asyncio.wait([first])
+
+    await asyncio.wait_for(reach(url), 30)
+
+    assert len(silent_address) == 1
+
+
 def test_each_host_in_a_query_keeps_its_port():
     dsn = parse_url("postgresql://me@/db?host=a,b&port=1,2&target_session_attrs=any").dsn
 
@@ -159,6 +198,14 @@ async def test_the_user_timeout_of_a_url_applies_to_both_ends(postgres):
     of_server, own = await read_pool_times(f"{postgres.url}?tcp_user_timeout=90000")
 
     assert of_server == [10, 10, 8, 90_000]
+    assert own == of_server
+
+
+async def test_the_user_timeout_of_a_url_applies_beside_its_other_times(postgres):
+    of_server, own = await read_pool_times(f"{postgres.url}?tcp_keepalives_idle=77&tcp_user_timeout=90000")
+
+    assert of_server[0] == 77
+    assert of_server[3] == 90_000
     assert own == of_server
 
 

@@ -54,9 +54,8 @@ async def open_light_store(url: str, environ: Mapping[str, str], *, creates: boo
     exempt_thread()
     check_url(url)
     settings = read_settings(_Settings, environ)
-    is_direct = settings.db_pooler == "session" and await guest.is_direct(url)
-    own = guest.list_settings(url) if is_direct else None
-    pool = await open_pool(url, pooler="session" if is_direct else "transaction", size=1, settings=own, idle_s=IDLE_S)
+    own = await guest.find_settings(url) if settings.db_pooler == "session" else None
+    pool = await open_pool(url, pooler="session" if own else "transaction", size=1, settings=own, idle_s=IDLE_S)
     store = PostgresEventStore(pool, limits=settings.limits)
     async with AsyncExitStack() as stack:
         stack.push_async_callback(store.close)

@@ -54,7 +54,9 @@ async def open_shared_cluster(
         storage = Storage(store=store, timers=tables_in(pool, TIMERS), retention=tables_in(pool, RETENTION))
         services = build_services(settings, storage, bus, f"{MARK}{os.getpid()}-{new_owner()}", is_alone=False)
         own_parts = Service(name="database", background=(store, *listeners))
-        pool.expect_rush()
+        if options.leads:
+            # A client has hardly any loops. Its own calls would use up the rush, and wait for each other meanwhile.
+            pool.expect_rush()
         yield own_parts, *(services if options.leads else map(_idle, services))
     finally:
         await store.close()
@@ -62,8 +64,7 @@ async def open_shared_cluster(
 
 async def _open_pool(url: str, pooler: Pooler, size: int) -> tuple[Database, Mapping[str, str] | None]:
     """Return the pool, and the settings of its sessions. Behind a pooler, these are None."""
-    if pooler == "session" and await guest.is_direct(url):
-        own = guest.list_settings(url)
+    if pooler == "session" and (own := await guest.find_settings(url)):
         return await open_pool(url, size=size, settings=own, idle_s=IDLE_S), own
     return await open_pool(url, pooler="transaction", size=size, idle_s=IDLE_S), None
 

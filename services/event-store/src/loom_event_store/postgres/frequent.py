@@ -92,8 +92,9 @@ class FrequentCalls:
             runs += 1
             return await make_and_hand_over(Statements(connection), statement, calls, self._waiting_claims)
 
+        again = all(call.is_recognised for call in calls)
         try:
-            made = await self._database.run(work, again=all(call.is_recognised for call in calls))
+            made = await self._database.run(work, again=again, is_urgent=statement == "make_renewals")
         except (Busy, Elsewhere, asyncpg.PostgresError) as error:
             if isinstance(error, Busy) and (len(calls) == 1 or not runs):  # a full pool has no room for single calls
                 raise

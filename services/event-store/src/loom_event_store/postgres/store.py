@@ -149,7 +149,9 @@ class PostgresEventStore(SqlEventStore):
                 return change
             work, more_s = partial(self._decide_on, call=call), RERUN_MS / 1000 if may_rerun(call) else 0
             async with self._lock.take(name_budget_locks(call)):
-                return await self._database.run(work, again=is_recognised(call), more_s=more_s)
+                # Behind calls that wait for locks, a lease would expire, and its steps would run twice.
+                is_urgent = isinstance(call, c.Renew | c.RenewBatch)
+                return await self._database.run(work, again=is_recognised(call), more_s=more_s, is_urgent=is_urgent)
         finally:
             if turn:
                 self._lock.release(turn)

@@ -38,6 +38,8 @@ URLS_MAX = 64  # the URLs whose last login a process remembers
 
 NO_BINDING = "the database's URL requires channel binding, which Loom's driver doesn't have, so it only requires TLS"
 VERIFY = "to authenticate the server, replace channel_binding by sslmode=verify-full and sslrootcert=system or a file"
+TWO_HOSTS = "the database's URL has a host before its path, so unlike psql, Loom ignores the parameters host and port"
+ONE_HOST = "remove these parameters, or to use them, write postgresql://USER:PASSWORD@/DATABASE?host=..."
 NO_ROLE = "the login can't take the role in `assume_role`: create that role, and grant it to the login"
 MIXED_UP = "a pooler in transaction mode mixes up prepared statements: set LOOM_DB_POOLER=transaction"
 UNREACHABLE = "the database can't be reached"
@@ -47,6 +49,7 @@ _PASSWORD = f"the database rejected the role or its password: check that the rol
 _DATABASE = "the server has no database of this name: create it, or correct the URL"
 _ROLE = "the server has no role of this name: correct the URL, or run `loom migrate`, which creates the services' role"
 _LOGIN = "the database doesn't let this role log in: check that it has LOGIN, and any client certificate that it needs"
+_POOLER_FULL = "the database's pooler has no free connection: raise its limit, in PgBouncer max_client_conn"
 _BY_WORDS = {
     "pg_hba.conf": (
         "the server's pg_hba.conf doesn't admit this connection: allow this role, database and client address there "
@@ -54,6 +57,7 @@ _BY_WORDS = {
     ),
     "password authentication failed": _PASSWORD,
     "SASL authentication failed": _PASSWORD,
+    "no more connections allowed": _POOLER_FULL,
     "no such database": _DATABASE,
     "no such user": _ROLE,
     "rejected SSL upgrade": "the URL requires TLS, but the server doesn't offer it: turn `ssl` on, or change sslmode",
@@ -77,7 +81,7 @@ class ParameterRefused(StoreUnavailable):
 
 
 class ServerFull(StoreUnavailable):
-    """The server, the database or the role has reached its limit of connections."""
+    """The server, the database, the role or a pooler has reached its limit of connections."""
 
 
 async def connect(url: str, *, gone_ms: int = COMMAND_GONE_MS, **options: Any) -> asyncpg.Connection[asyncpg.Record]:
@@ -90,7 +94,7 @@ async def connect(url: str, *, gone_ms: int = COMMAND_GONE_MS, **options: Any) -
     with _explaining(target):
         connection = await _recall_logins(url).connect(target, options)
         try:
-            await start_probes(connection, target.gone_ms or gone_ms)
+            await start_probes(connection, target.gone_ms or gone_ms, is_of_url=target.gone_ms is not None)
             if target.role is not None:
                 await _assume_role(connection, target.role)
         except BaseException:
@@ -113,6 +117,8 @@ def _read_target(url: str) -> Target:
         raise StoreUnavailable(str(error)) from None
     if target.wants_binding:
         _warn_of_binding()
+    if target.ignores_host:
+        _warn_of_two_hosts()
     return target
 
 
@@ -124,8 +130,17 @@ def _explaining(target: Target) -> Iterator[None]:
     except asyncpg.TooManyConnectionsError as error:
         raise ServerFull(_explain(error, target)) from None
     except _CONNECT_FAULTS as error:
-        kind = ParameterRefused if "startup parameter" in str(error) else StoreUnavailable
-        raise kind(_explain(error, target)) from None
+        reason = _explain(error, target)
+        if reason == _POOLER_FULL:
+            raise ServerFull(reason) from None
+        if _is_of_parameter(str(error)):
+            raise ParameterRefused(reason) from None
+        raise StoreUnavailable(reason) from None
+
+
+def _is_of_parameter(text: str) -> bool:
+    """Return whether this is how PgBouncer or RDS Proxy refuses a setting."""
+    return "startup parameter" in text or ("RDS Proxy" in text and "option" in text)
 
 
 async def _assume_role(connection: asyncpg.Connection[asyncpg.Record], role: str) -> None:
@@ -208,6 +223,12 @@ def _warn_of_binding() -> None:
     log.warning("%s: %s", NO_BINDING, VERIFY)
 
 
+@cache  # once in each process
+def _warn_of_two_hosts() -> None:
+    """Only warn. Following psql now would move a running installation to another database."""
+    log.warning("%s: %s", TWO_HOSTS, ONE_HOST)
+
+
 def _explain_by_words(error: Exception) -> str | None:
     return next((reason for words, reason in _BY_WORDS.items() if words in str(error)), None)
 
@@ -234,8 +255,8 @@ def _explain_refusal(state: str, text: str, target: Target) -> str:
         return _BY_STATE[state]
     if state == "28000":
         return _ROLE if "does not exist" in text else _LOGIN
-    if state in ("22023", "42704", "55P02") or "startup parameter" in text:
-        name = next((name for name in target.names if name in re.findall(r"[\w.]+", text)), None)
+    if state in ("22023", "42704", "55P02") or _is_of_parameter(text):
+        name = next((name for name in target.names if name in re.findall(r"\w+(?:\.\w+)*", text)), None)
         return f"the server rejected {f'the parameter {name}' if name else 'a parameter'} of the URL: remove it"
     return f"the database refused the connection (SQLSTATE {state}): read the log of the server or its pooler"
 

@@ -8,9 +8,10 @@ from collections.abc import Mapping, Sequence
 
 from loom.errors import StoreUnavailable
 from loom_servicekit.database import migrations as m
-from loom_servicekit.database.connecting import FAULTS, ParameterRefused, log_in
+from loom_servicekit.database.connecting import FAULTS, ParameterRefused, ServerFull, log_in
 from loom_servicekit.database.postgres import CALL_S, Connection, Database
 from loom_servicekit.database.roles import ROLE_SETTINGS
+from loom_servicekit.database.urls import repeat_in_options
 
 log = logging.getLogger(__name__)
 
@@ -22,10 +23,29 @@ async def is_direct(url: str) -> bool:
 
     Behind a pooler, `SET` and `LISTEN` would reach the application's sessions. Raises StoreUnavailable.
     """
+    return await find_settings(url) is not None
+
+
+async def find_settings(url: str) -> Mapping[str, str] | None:
+    """Return Loom's settings in the form that reaches this server, or None behind a pooler. Raises StoreUnavailable."""
     try:
-        connection = await log_in(url, server_settings={_MARK: "on"}, statement_cache_size=0)
+        if await _gets_mark(url, {_MARK: "on"}):
+            return list_settings(url)
     except ParameterRefused:
-        return False
+        return None
+    # Neon's direct host only passes `options` on. This is the second try, because Supavisor reads its tenant there.
+    try:
+        if await _gets_mark(url, repeat_in_options(url, {_MARK: "on"})):
+            return repeat_in_options(url, list_settings(url))
+    except ServerFull:
+        raise  # this says nothing about the kind of server
+    except StoreUnavailable:
+        pass  # a pooler has let the first login in, and refuses the options
+    return None
+
+
+async def _gets_mark(url: str, settings: Mapping[str, str]) -> bool:
+    connection = await log_in(url, server_settings=settings, statement_cache_size=0)
     try:
         async with asyncio.timeout(CALL_S):
             return bool(await connection.fetchval("SELECT current_setting($1, true)", _MARK))

@@ -8,9 +8,8 @@ from typing import Any
 
 import asyncpg
 
+from loom_servicekit.database.addresses import SILENT_S, Addresses
 from loom_servicekit.database.urls import read_wanted_role, split_hosts
-
-SILENT_S = 2.0  # a host counts as silent if a caller gives up on it after this time
 
 _PRIMARY = ("read-write", "primary")
 _NOT_NOW = (OSError, asyncpg.CannotConnectNowError)  # TimeoutError is an OSError
@@ -21,13 +20,13 @@ class Hosts:
 
     def __init__(self) -> None:
         self._first = 0
+        self._addresses = Addresses()
 
     async def open(self, dsn: str, /, **options: Any) -> asyncpg.Connection[asyncpg.Record]:
         """Connect to the first host that fits. Each has the whole `timeout`. Raises the errors of the driver."""
         dsns, role = split_hosts(dsn), read_wanted_role(dsn)
         if len(dsns) == 1:
-            connection: asyncpg.Connection[asyncpg.Record] = await asyncpg.connect(dsn, **options)
-            return connection
+            return await self._addresses.connect(dsn, **options)
         # For other roles, several hosts may fit, and the URL's order is the user's choice.
         first = self._first if role in _PRIMARY else 0
         if role != "prefer-standby":
@@ -43,7 +42,7 @@ class Hosts:
             number = (first + step) % len(dsns)
             began_at = monotonic()
             try:
-                connection: asyncpg.Connection[asyncpg.Record] = await asyncpg.connect(dsns[number], **options)
+                connection = await self._addresses.connect(dsns[number], **options)
             except _NOT_NOW as error:
                 failure = error
             except asyncpg.TargetServerAttributeNotMatched as error:

@@ -142,11 +142,12 @@ async def open_pool(
     init = _check_role if checks_role else None
     gone_ms = POOL_GONE_MS if call_s <= CALL_S else COMMAND_GONE_MS  # only commands have longer calls
     make = partial(make_pool, url, pooler=pooler, init=init, settings=settings, gone_ms=gone_ms, idle_s=idle_s)
-    pool: Pool = FrugalPool([make(size=1) for _ in range(size)]) if idle_s and size > 1 else make(size=size)
+    pool: Pool = FrugalPool([make(size=1) for _ in range(size)]) if idle_s else make(size=size)
     try:
         await pool
         if not wait:
-            await pool.release(await pool.acquire(timeout=call_s))
+            async with asyncio.timeout(call_s):
+                await pool.release(await pool.acquire())
     except FAULTS as error:
         await _close_now(pool)
         raise _translate(error, began=False) from error
@@ -276,17 +277,18 @@ class Database:
         self._calls: set[asyncio.Task[object]] = set()
         self.contact = Contact()
 
-    async def run(self, work: Work[_T], *, again: bool = False, more_s: float = 0) -> _T:
+    async def run(self, work: Work[_T], *, again: bool = False, more_s: float = 0, is_urgent: bool = False) -> _T:
         """Run `work` on a connection of its own. When its time is up, the connection is aborted.
 
         With `again`, the work is repeated in the remaining time if its outcome is unknown. It must recognise what it
-        wrote the first time. `more_s`: the time that long work gets beyond the usual limit.
+        wrote the first time. `more_s`: the time that long work gets beyond the usual limit. With `is_urgent`, the work
+        overtakes other calls that wait for a frugal pool, which may be down to one connection.
 
         If the caller is cancelled, the work still runs to its end: a cancelled commit would take effect without waiting
         for the standby (H23). Raises Busy, StoreUnavailable, OutcomeUnknown.
         """
         result: asyncio.Future[_T] = asyncio.get_running_loop().create_future()
-        call = asyncio.ensure_future(self._run_again_if_unknown(work, again, more_s, result))
+        call = asyncio.ensure_future(self._run_again_if_unknown(work, again, more_s, is_urgent, result))
         self._calls.add(call)
         call.add_done_callback(partial(self._on_done, result))
         return await result
@@ -323,22 +325,24 @@ class Database:
         elif not result.done():
             result.set_result(call.result())
 
-    async def _run_again_if_unknown(self, work: Work[_T], again: bool, more_s: float, result: asyncio.Future[_T]) -> _T:
+    async def _run_again_if_unknown(
+        self, work: Work[_T], again: bool, more_s: float, is_urgent: bool, result: asyncio.Future[_T]
+    ) -> _T:
         deadline = time.monotonic() + self._call_s + more_s
         try:
-            return await self._run(work, deadline, result)
+            return await self._run(work, deadline, is_urgent, result)
         except (OutcomeUnknown, CannotWrite) as first:  # the next connection may be to the new primary
             if not again or time.monotonic() >= deadline:
                 raise
             with keeping_doubt(first):
-                return await self._run(work, deadline, result)
+                return await self._run(work, deadline, is_urgent, result)
 
-    async def _run(self, work: Work[_T], deadline: float, result: asyncio.Future[_T]) -> _T:
+    async def _run(self, work: Work[_T], deadline: float, is_urgent: bool, result: asyncio.Future[_T]) -> _T:
         """Set the result before the connection is back in the pool, which takes several passes of the event loop.
 
         Not if others wait for a connection: the caller's next call would overtake them, again and again.
         """
-        connection = await self._acquire(deadline)
+        connection = await self._acquire(deadline, is_urgent)
         left_s = deadline - time.monotonic()
         try:
             made = await run_on(connection, self._run_prepared(connection, work), left_s, FAULTS)
@@ -367,11 +371,14 @@ class Database:
         except FAULTS:
             abort(connection)
 
-    async def _acquire(self, deadline: float) -> Connection:
+    async def _acquire(self, deadline: float, is_urgent: bool) -> Connection:
         began_at = time.perf_counter()
         try:
             async with asyncio.timeout(deadline - time.monotonic()):  # the pool's own timeout costs a task
-                connection = await self._pool.acquire()
+                if is_urgent and isinstance(self._pool, FrugalPool):
+                    connection = await self._pool.acquire(is_urgent=True)
+                else:
+                    connection = await self._pool.acquire()
             metrics.DB_WAIT.record(time.perf_counter() - began_at)
             return connection
         except TimeoutError as error:

@@ -31,8 +31,11 @@ _OPTIONS = {
 """The socket's option for each setting of Postgres. None if this system lacks it."""
 
 
-async def start_probes(connection: asyncpg.Connection[asyncpg.Record], gone_ms: int) -> None:
-    """Let both ends give the connection up after `gone_ms` of silence, unless the session has times of its own."""
+async def start_probes(connection: asyncpg.Connection[asyncpg.Record], gone_ms: int, *, is_of_url: bool) -> None:
+    """Let both ends give the connection up after `gone_ms` of silence, unless the session has times of its own.
+
+    `is_of_url`: the operator has chosen `gone_ms`, too, so it applies beside those times.
+    """
     wanted = {
         "tcp_keepalives_idle": EVERY_S,
         "tcp_keepalives_interval": EVERY_S,
@@ -44,7 +47,8 @@ async def start_probes(connection: asyncpg.Connection[asyncpg.Record], gone_ms: 
         # A pooler has named a process of its own. It would pass a setting on to the application's sessions.
         return
     with suppress(asyncpg.InsufficientPrivilegeError):  # an administrator may have revoked set_config
-        rows = await connection.fetch(_SQL["start_probes"].text, list(wanted), list(wanted.values()))
+        chosen = ["tcp_user_timeout"] if is_of_url else []
+        rows = await connection.fetch(_SQL["start_probes"].text, chosen, list(wanted), list(wanted.values()))
         _set_options(connection, {row["name"]: int(row["value"]) for row in rows})
         with suppress(asyncpg.InvalidParameterValueError):  # a server on Windows can't do this
             await connection.execute(_SQL["watch_client"].text, WATCH_EVERY_MS)

@@ -8,9 +8,10 @@ from __future__ import annotations
 import os
 import re
 import ssl
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Annotated
-from urllib.parse import quote, unquote
+from urllib.parse import quote, unquote, unquote_plus
 
 from pydantic import AfterValidator
 
@@ -57,7 +58,8 @@ class Target:
     """A parsed URL. `wants_binding`: it requires channel binding, which the driver doesn't have.
 
     `names`: those of the parameters that messages may show. `role`: the parameter `assume_role`, as Django has it.
-    `gone_ms`: the parameter `tcp_user_timeout`, which a pooler would refuse if the driver sent it.
+    `gone_ms`: the parameter `tcp_user_timeout`, which a pooler would refuse if the driver sent it. `ignores_host`: the
+    URL has a host before its path, which wins over its parameters `host` and `port`. For `psql`, these would win.
     """
 
     dsn: str = field(repr=False)
@@ -66,6 +68,7 @@ class Target:
     names: tuple[str, ...]
     role: str | None = None
     gone_ms: int | None = None
+    ignores_host: bool = False
 
 
 def parse_url(url: str) -> Target:
@@ -80,14 +83,24 @@ def parse_url(url: str) -> Target:
     wants_binding = given.pop("channel_binding", None) == "require"
     role = unquote(given.pop("assume_role", "")) or None
     gone_ms = _read_gone_ms(given.pop("tcp_user_timeout", "0"))
-    hosts = found["place"].partition("/")[0] or given.get("host", "")
+    before_path = found["place"].partition("/")[0]
+    ignores_host = bool(before_path and given.keys() & {"host", "port"})
+    hosts = before_path or given.get("host", "")
     if "," in hosts and not os.environ.get("PGTARGETSESSIONATTRS"):
         given.setdefault("target_session_attrs", "read-write")  # or each new connection may go to a demoted primary
     query = "&".join(f"{name}={value}" for name, value in _translate_security(given, wants_binding).items())
     login = (found["login"] or "").replace("[", "%5B").replace("]", "%5D")  # or the driver takes them for IPv6
     names = () if given.keys() & {"password", "sslpassword"} else tuple(given)  # an & may have split a password
     dsn = f"postgresql://{login}{found['place']}?{query}"
-    return Target(dsn=dsn, connect_s=connect_s, wants_binding=wants_binding, names=names, role=role, gone_ms=gone_ms)
+    return Target(
+        dsn=dsn,
+        connect_s=connect_s,
+        wants_binding=wants_binding,
+        names=names,
+        role=role,
+        gone_ms=gone_ms,
+        ignores_host=ignores_host,
+    )
 
 
 def check_url(url: str) -> str:
@@ -133,6 +146,23 @@ def read_wanted_role(dsn: str) -> str:
     return given.get("target_session_attrs") or os.environ.get("PGTARGETSESSIONATTRS") or "any"
 
 
+def repeat_in_options(url: str, settings: Mapping[str, str]) -> dict[str, str]:
+    """Return these settings, and the parameter `options`, which repeats them after the URL's own options."""
+    given = _read_parameters(parse_url(url).dsn.partition("?")[2])
+    options = [unquote_plus(given["options"])] if "options" in given else []
+    options += ["-c " + f"{name}={value}".replace(" ", "\\ ") for name, value in settings.items()]
+    return {**settings, "options": " ".join(options)}
+
+
+def read_host_name(dsn: str) -> str | None:
+    """Return the host name in a `dsn` from `split_hosts`. Return None for a socket, an IPv6 address or no host."""
+    found = _URL.match(dsn)
+    assert found is not None
+    host = unquote(found["place"].partition("/")[0] or _read_parameters(found["query"] or "").get("host", ""))
+    named = re.fullmatch(r"([\w.-]+)(?::[0-9]*)?", host)
+    return named[1] if named else None
+
+
 def _list_pairs(found: re.Match[str], *, of_login: bool) -> list[str]:
     pairs = filter(None, (found["query"] or "").split("&"))
     return [pair for pair in pairs if (pair.partition("=")[0] in _OF_LOGIN) == of_login]
@@ -151,6 +181,9 @@ def _read_parameters(query: str) -> dict[str, str]:
         name, _, value = pair.partition("=")
         if not value or name in WITHOUT_EFFECT:
             continue
+        if name in ("host", "port"):
+            # SQLAlchemy encodes the commas of a list. Loom would take it for one host, and stay on a standby.
+            value = re.sub("%2[Cc]", ",", value)
         if name == "host" and name in given:
             # SQLAlchemy repeats the parameter for each host. With the last one alone, a failover would be an outage.
             given[name] += f",{value}"

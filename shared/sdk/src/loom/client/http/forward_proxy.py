@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import os
-from urllib.request import proxy_bypass_environment  # type: ignore[attr-defined]
+from contextlib import suppress
+from ipaddress import ip_address, ip_network
+from urllib.request import getproxies_environment, proxy_bypass_environment  # type: ignore[attr-defined]
 
 from yarl import URL
 
@@ -37,7 +39,16 @@ def is_direct(url: URL) -> bool:
     if is_loopback(url.host or ""):
         # The proxy would look for `loom dev` on its own machine.
         return True
-    return bool(proxy_bypass_environment(f"{url.host}:{url.port}"))  # NO_PROXY
+    return proxy_bypass_environment(f"{url.host}:{url.port}") or _is_in_direct_range(url.host or "")  # NO_PROXY
+
+
+def _is_in_direct_range(host: str) -> bool:
+    """Return whether the host is an address in a range of NO_PROXY, such as 10.0.0.0/8. Names aren't looked up."""
+    for entry in getproxies_environment().get("no", "").split(","):
+        with suppress(ValueError):  # the host or the entry is a name
+            if ip_address(host) in ip_network(entry.strip(), strict=False):
+                return True
+    return False
 
 
 def advise_proxy(url: URL) -> str:

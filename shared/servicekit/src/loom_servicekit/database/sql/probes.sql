@@ -5,9 +5,9 @@ SELECT pg_backend_pid();
 
 -- name: start_probes
 -- Returns the value that each setting has afterwards. One such setting of the role, the database or the URL keeps all
--- as they are, because tcp_user_timeout would override the others.
+-- as they are, because tcp_user_timeout would override the others. Those in :chosen are set in any case.
 SELECT name, CASE
-           WHEN EXISTS (
+           WHEN name <> ALL (CAST(:chosen AS text[])) AND EXISTS (
                SELECT FROM pg_settings AS given
                 WHERE given.name LIKE 'tcp%' AND source IN ('global', 'database', 'user', 'database user', 'client')
            ) THEN current_setting(name)
