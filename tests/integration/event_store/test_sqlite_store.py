@@ -220,6 +220,7 @@ SCANNED = {
     "with_failed_items": ("found",),  # rows that another step has found, up to a limit
     "without_progress": ("found",),  # the same
     "overdue_heads": ("found",),  # rows that another step has found, up to a limit
+    "heads_ahead": ("found",),  # the same
     "unsearched": ("CONSTANT ROW",),
     "count_heads_between": ("found",),
     "forget_tallies": ("tallies", "tally_cursor"),  # twice an hour; the table only holds the last day

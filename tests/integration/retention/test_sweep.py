@@ -1,6 +1,7 @@
 import hashlib
 from base64 import b64encode
 from collections.abc import Awaitable, Callable
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -10,7 +11,7 @@ from loom import metrics
 from loom.clock import ManualClock
 from loom.errors import StoreUnavailable
 from loom.ids import ExecutionId, ExecutionRef
-from loom.kernel.calls import AppendIfUnchanged, PutValue, ReadEvents, RemovePin, SetPin, Start
+from loom.kernel.calls import AppendIfUnchanged, PutValue, ReadEvents, ReadStore, RemovePin, SetPin, Start
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.raw_json import RawJson
 from loom.retention.policies import DAY_MS, RetentionPolicy
@@ -23,6 +24,7 @@ from loom_retention.archive.rows import PAGE
 from loom_retention.catalogue import Catalogue
 from loom_retention.sweep import Sweeper
 from loom_retention.sweep_loop import SweepLoop
+from loom_servicekit.database import server_clock
 from tests.fixtures.archives import make_archive, read_archived
 from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.executions import (
@@ -318,6 +320,31 @@ async def test_retention_uses_the_stores_clock(store, catalogue, clock) -> None:
     await make_schedule(store, catalogue, "one").step()
 
     assert (await read_head(store, execution)).status == "completed"
+
+
+@pytest.mark.parametrize(("database", "status"), [("postgres", "completed"), ("sqlite", "deleted")])
+async def test_no_sweep_runs_while_postgres_is_far_ahead(
+    store, catalogue, clock, monkeypatch, database, status
+) -> None:
+    """I26: the sweep follows as soon as the clocks agree. A file's clock never goes back, so it doesn't count."""
+    execution = await end_execution(store, "a")
+    own_clock, ask = ManualClock(clock.now()), store.ask
+
+    async def ask_as_database(call):
+        answer = await ask(call)
+        return replace(answer, database=database) if isinstance(call, ReadStore) else answer
+
+    monkeypatch.setattr(store, "ask", ask_as_database)
+    monkeypatch.setattr(server_clock, "SystemClock", lambda: own_clock)
+    schedule = make_schedule(store, catalogue, "one")
+    clock.advance(365 * DAY_MS)
+
+    await schedule.step()
+    assert (await read_head(store, execution)).status == status
+
+    own_clock.advance(365 * DAY_MS)
+    await schedule.step()
+    assert (await read_head(store, execution)).status == "deleted"
 
 
 def make_schedule(store: MemoryEventStore, catalogue: Catalogue, owner: str) -> SweepLoop:

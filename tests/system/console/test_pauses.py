@@ -106,6 +106,21 @@ async def test_a_retry_runs_now(harness, app):
     assert order.head.last_seq == last_seq
 
 
+async def test_a_button_ends_a_sleep(harness, app):
+    """A second press has no second effect."""
+    order = harness.start_owned(id="order-17").park(timer(3_600_000, id="0/sleep/0"))
+
+    async with browse(app) as http:
+        assert "Wake now" in (await http.get("/console/executions/shop/order-17")).text
+        sheet = await open_sheet(http, "/console/actions/shop/wake", id="order-17", timer="0/sleep/0")
+        await sheet.press()
+        last_seq = order.head.last_seq
+        await sheet.press()
+
+    assert read_answer(harness)["wait"] == "0/sleep/0"
+    assert order.head.last_seq == last_seq
+
+
 async def test_a_result_only_ends_the_wait_that_the_page_has_shown(harness, app):
     """The first page is outdated by a later park."""
     order = start_retrying(harness)

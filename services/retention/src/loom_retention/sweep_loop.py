@@ -16,6 +16,7 @@ from loom_retention.catalogue import Catalogue
 from loom_retention.erasure.eraser import Eraser
 from loom_retention.sweep import Sweeper
 from loom_servicekit.background.loops import Loop
+from loom_servicekit.database.server_clock import why_too_far_ahead
 from loom_servicekit.replicas.leadership import Leadership
 
 log = logging.getLogger(__name__)
@@ -79,10 +80,19 @@ class SweepLoop:
             is_due = self._leadership.is_due(self._every_ms)
             wait_ms = await self._erase(recovers=is_due)
             if is_due and self._leadership.is_leader:
-                report = await self._sweep(dry_run=False, postponed=False)
-                if report.finished:
+                report = await self._sweep_if_clock_is_right()
+                if report is not None and report.finished:
                     self._leadership.mark_run()
             return wait_ms if wait_ms is not None and wait_ms < min(self._every_ms, LOOK_MS) else None
+
+    async def _sweep_if_clock_is_right(self) -> Report | None:
+        """Return None if the store's clock would make fresh executions look old. The next round looks again."""
+        reason = why_too_far_ahead(self._leadership.now())
+        if reason is not None and (await self._store.ask(ReadStore())).database == "postgres":
+            log.error("%s", reason)
+            metrics.RETENTION_ERRORS.add(reason="delete")
+            return None
+        return await self._sweep(dry_run=False, postponed=False)
 
     async def _erase(self, *, recovers: bool = False) -> int | None:
         if self._eraser is None:

@@ -11,6 +11,7 @@ from typing import TypeVar, cast
 
 from loom.errors import LeaseHeld, Refused
 from loom.kernel import calls as c
+from loom.kernel.model.clock_jumps import is_recent
 from loom.kernel.model.gates import NODE_LIVE_MS
 from loom.kernel.model.heads import Node
 from loom.kernel.model.store_limits import Limits
@@ -107,7 +108,7 @@ class StandByStore(PostgresEventStore):
 
 def list_standalone(fleet: Iterable[Node], now: int) -> frozenset[str]:
     """Return the services that run in a process which isn't embedded."""
-    live = (node for node in fleet if node.seen_at > now - NODE_LIVE_MS)
+    live = (node for node in fleet if is_recent(node.seen_at, NODE_LIVE_MS, now))
     return frozenset(node.role for node in live if not _is_embedded(node))
 
 

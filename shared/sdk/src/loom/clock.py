@@ -1,4 +1,4 @@
-"""Clocks and durations. A wrong clock may delay or repeat work, but never corrupts an execution (law 5)."""
+"""Clocks and durations. A wrong clock makes timers and deletions early or late, but never splits a history (law 5)."""
 
 from __future__ import annotations
 

@@ -12,6 +12,7 @@ import asyncpg
 from loom import acting, metrics
 from loom.errors import Busy
 from loom.kernel import calls as c
+from loom.kernel.model.clock_jumps import AHEAD_MS
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.start import VERSION_SEEN_MS, choose_version
 from loom.stores.event_store import is_in_doubt
@@ -77,9 +78,11 @@ class FrequentCalls:
 
         async def work(connection: Connection) -> str:
             at = Statements(connection)
-            since = await at.number("instant") - VERSION_SEEN_MS
+            now = await at.number("instant")
             address = {"namespace": call.namespace, "queue": call.queue, "workflow": call.workflow}
-            (rollout,) = await at.all("rollout", rollout_from, **address, since=since)
+            (rollout,) = await at.all(
+                "rollout", rollout_from, **address, since=now - VERSION_SEEN_MS, ahead_at=now + AHEAD_MS
+            )
             return choose_version(rollout, call.execution_id)
 
         return await self._database.run(work)

@@ -42,7 +42,7 @@ from loom_event_store.postgres.claims import (
     list_lost,
 )
 from loom_event_store.postgres.epochs import adopt_server
-from loom_event_store.postgres.fleet import beat, change_leader_lease
+from loom_event_store.postgres.fleet import beat, change_leader_lease, check_clock
 from loom_event_store.postgres.frequent import FrequentCalls
 from loom_event_store.postgres.kernel_decisions import Locks, change_under, decide_with_kernel, name_budget_locks
 from loom_event_store.postgres.keyed_lock import KeyedLock
@@ -172,6 +172,9 @@ class PostgresEventStore(SqlEventStore):
         if isinstance(call, c.AcquireLeadership | c.ResignLeadership):
             contexts = ContextSource(self._limits, self._incarnations)
             return await change_leader_lease(Statements(connection), call, contexts)
+        if isinstance(call, c.Purge):
+            # The clock may jump during a sweep, after retention's own check.
+            await check_clock(Statements(connection), ContextSource(self._limits, self._incarnations))
         renewed = await renew_batch(connection, call) if isinstance(call, c.RenewBatch) else None
         if renewed is not None:
             return Change((), renewed)

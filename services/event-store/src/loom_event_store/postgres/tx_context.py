@@ -45,6 +45,7 @@ class ContextSource:
         self.caller = acting.caller.get()
         self.trace_length = current_length()
         self.now = Instant(0)
+        self.server_now = 0
         self.epoch = 0
         self.features: tuple[str, ...] = ()
         self.new_heads: list[int] = []
@@ -56,6 +57,7 @@ class ContextSource:
         """Read the clock, the store's epoch and the features that are on. Read again after a wait, which takes time."""
         row: Any = await statements.first("clock", return_row)
         self.now, self.epoch, self.features = Instant(row["now"]), row["epoch"], names_in(row["features"])
+        self.server_now = row["server_now"]
 
     async def read_new_heads(self, statements: Statements) -> None:
         """Reserve a row id for a head that the decision creates.

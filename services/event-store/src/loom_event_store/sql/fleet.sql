@@ -7,8 +7,10 @@ SELECT * FROM own.leader_leases WHERE name = :name;
 SELECT * FROM own.nodes;
 
 -- name: clock (postgres)
--- the store's clock, its epoch, and the feature gates that are on
-SELECT own.instant() AS now, own.epoch() AS epoch, own.gates_on(features, kept_off) AS features FROM own.store;
+-- the store's clock, its epoch, and the feature gates that are on. Tests move `now`, but not `server_now`
+SELECT own.instant() AS now, own.epoch() AS epoch, own.gates_on(features, kept_off) AS features,
+       CAST(extract(epoch FROM clock_timestamp()) * 1000 AS bigint) AS server_now
+  FROM own.store;
 
 -- name: generation (sqlite)
 SELECT epoch, features FROM store;

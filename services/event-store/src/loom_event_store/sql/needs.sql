@@ -138,6 +138,17 @@ SELECT * FROM own.heads WHERE head IN (
      ORDER BY row_number() OVER (PARTITION BY namespace ORDER BY head), head LIMIT :limit
 ) ORDER BY head;
 
+-- name: heads_ahead
+-- only the :searched that wake last are read, in all namespaces
+SELECT * FROM own.heads WHERE head IN (
+    SELECT head FROM (
+        SELECT head, namespace, status_at FROM own.heads
+         WHERE status = 'parked' AND wake_at IS NOT NULL AND wake_at > :ahead_at
+         ORDER BY wake_at DESC, head DESC LIMIT :searched
+    ) AS found
+     WHERE namespace BETWEEN :first AND :last AND status_at > :ahead_at ORDER BY head LIMIT :limit
+) ORDER BY head;
+
 -- name: unsearched (postgres)
 -- for each need, a head that the statements above may not reach, or null
 SELECT (SELECT head FROM own.blobs WHERE ref = 'loom/failing' AND head > 0

@@ -9,6 +9,7 @@ SELECT coalesce("current", (
                 SELECT 1 FROM own.polls
                  WHERE namespace = known.namespace AND queue = known.queue
                    AND workflow = known.workflow || '@' || known.code_version AND seen_at > :since
+                   AND seen_at <= :ahead_at
                ) DESC, first_seen_at DESC, length(code_version) DESC, code_version DESC
          LIMIT 1
        ), '0') AS "current", candidate, coalesce(percent, 0) AS percent, previous, chosen_at, chosen_by

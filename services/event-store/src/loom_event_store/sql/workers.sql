@@ -1,4 +1,5 @@
--- Workers, as far as their polls show them.
+-- Workers, as far as their polls show them. A poll after :ahead_at is from before the clock was set back, and its worker
+-- may be long dead.
 
 -- name: workers
 -- a worker that holds a lease may be too full to poll, so its last poll counts; reads up to 100000 executions
@@ -18,6 +19,7 @@ SELECT queue, owner, count(*) AS workflows, max(seen_at) AS polled_at, coalesce(
   FROM polled LEFT JOIN busy USING (queue, owner)
  WHERE workflow = coalesce(:workflow, workflow)
    AND seen_at > CASE WHEN running > 0 THEN last_at ELSE :now END - :span_ms
+   AND (running > 0 OR seen_at <= :ahead_at)
  GROUP BY queue, owner ORDER BY queue, owner LIMIT :limit;
 
 -- name: busy
@@ -46,7 +48,7 @@ SELECT owner, notice FROM (
 
 -- name: known_workflows
 SELECT DISTINCT workflow FROM own.polls
- WHERE namespace = :namespace AND queue = :queue AND seen_at > :since
+ WHERE namespace = :namespace AND queue = :queue AND seen_at > :since AND seen_at <= :ahead_at
  ORDER BY workflow LIMIT 100;
 
 -- name: pollers
@@ -54,6 +56,7 @@ SELECT DISTINCT workflow FROM own.polls
 SELECT count(*) FROM own.polls
  WHERE namespace = :namespace AND queue = :queue AND workflow = :workflow 
    AND CASE WHEN :quarantined THEN quarantine_seen_at ELSE seen_at END > :since
+   AND CASE WHEN :quarantined THEN quarantine_seen_at ELSE seen_at END <= :ahead_at
    AND (replay IS NULL OR replay >= :replay);
 
 -- name: write_polls (postgres)
@@ -64,7 +67,7 @@ SELECT :namespace, :queue, workflow, :worker, CASE WHEN :quarantined THEN 0 ELSE
   FROM unnest(:workflows::text[]) AS workflow
  ORDER BY workflow -- as another replica locks them
 ON CONFLICT (namespace, queue, workflow, worker) DO UPDATE SET
-    seen_at = greatest(there.seen_at, excluded.seen_at), replay = excluded.replay,
+    seen_at = coalesce(nullif(excluded.seen_at, 0), there.seen_at), replay = excluded.replay,
     quarantine_seen_at = coalesce(excluded.quarantine_seen_at, there.quarantine_seen_at);
 
 -- name: write_poll (sqlite)
@@ -75,7 +78,7 @@ VALUES (
     CASE WHEN :quarantined THEN :seen_at END
 )
 ON CONFLICT (namespace, queue, workflow, worker) DO UPDATE SET
-    seen_at = max(there.seen_at, excluded.seen_at), replay = excluded.replay,
+    seen_at = coalesce(nullif(excluded.seen_at, 0), there.seen_at), replay = excluded.replay,
     quarantine_seen_at = coalesce(excluded.quarantine_seen_at, there.quarantine_seen_at);
 
 -- name: forget_polls (postgres)

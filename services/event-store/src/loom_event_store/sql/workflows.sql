@@ -12,7 +12,7 @@ WITH named AS (
            CASE code_version WHEN "current" THEN 100 - percent WHEN candidate THEN percent ELSE 0 * percent END AS percent, (
             SELECT nullif(max(seen_at), 0) FROM own.polls
              WHERE namespace = known.namespace AND queue = known.queue
-               AND workflow = known.workflow || '@' || known.code_version
+               AND workflow = known.workflow || '@' || known.code_version AND seen_at <= :ahead_at
            ) AS polled_at
       FROM named AS known LEFT JOIN own.versions USING (namespace, queue, workflow, code_version)
       LEFT JOIN own.rollouts USING (namespace, queue, workflow)

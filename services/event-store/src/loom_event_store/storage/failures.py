@@ -99,6 +99,10 @@ class SqlFailureView(SqlAuditView):
         wanted = {**range_of(namespace), "overdue_at": overdue_at, "searched": HEADS_SEARCHED, "limit": limit}
         return self._all("overdue_heads", rows.head_from, **wanted)
 
+    def heads_ahead(self, namespace: Namespace | None, ahead_at: Instant, limit: int) -> tuple[Head, ...]:
+        wanted = {**range_of(namespace), "ahead_at": ahead_at, "searched": HEADS_SEARCHED, "limit": limit}
+        return self._all("heads_ahead", rows.head_from, **wanted)
+
     def unsearched(self, overdue_at: Instant) -> tuple[str, ...]:
         return self._first("unsearched", _unsearched_from, overdue_at=overdue_at, searched=HEADS_SEARCHED) or ()
 

@@ -10,6 +10,7 @@ from typing import Any, Self, TypeVar
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import Approval
+from loom.kernel.model.clock_jumps import AHEAD_MS
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import DebtList, GrantRow, Head, InboxMessage, LeaderLease, Node, Pin, RefusalRow, Status
 from loom.kernel.model.objects import ObjectName
@@ -20,6 +21,7 @@ from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.records import Meta, StepReport, Transcript
 from loom.kernel.rollouts.rows import SentVersion, VersionCount
 from loom.kernel.rules.lists import choose_index
+from loom.kernel.rules.start import VERSION_SEEN_MS
 from loom.kernel.store.change import ForgetTombstones, ForgetValues
 from loom.kernel.store.rates import RateRow
 from loom.kernel.store.seen_keys import PastMessage, SeenKey
@@ -401,18 +403,25 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView,
     def fleet(self) -> tuple[Node, ...]:
         return tuple(sorted(self._all("fleet", rows.node_from), key=lambda node: (node.role, node.instance)))
 
+    def _bound_polls(self, since: Instant) -> dict[str, int]:
+        return {"since": since, "ahead_at": self.now() + AHEAD_MS}
+
     def pollers(self, head: Head, since: Instant) -> int:
         wanted = {"namespace": head.namespace, "queue": head.queue, "workflow": head.workflow_key}
         quarantined = head.quarantined_at is not None
-        return self._number("pollers", **wanted, since=since, replay=head.replay, quarantined=quarantined)
+        return self._number(
+            "pollers", **wanted, **self._bound_polls(since), replay=head.replay, quarantined=quarantined
+        )
 
     def known_workflows(self, head: Head, since: Instant) -> tuple[str, ...]:
         at = {"namespace": head.namespace, "queue": head.queue}
-        return self._all("known_workflows", lambda row: row["workflow"], **at, since=since)
+        return self._all("known_workflows", lambda row: row["workflow"], **at, **self._bound_polls(since))
 
     def rollout(self, namespace: Namespace, queue: str, workflow: str, since: Instant) -> c.Rollout:
         wanted = {"namespace": namespace, "queue": queue, "workflow": workflow}
-        return self._all("rollout", rows.rollout_from, **wanted, since=since)[0]
+        return self._all(
+            "rollout", rows.rollout_from, **wanted, since=since, ahead_at=since + VERSION_SEEN_MS + AHEAD_MS
+        )[0]
 
     def version_counts(self, call: c.ReadRollout, status: Status, limit: int) -> tuple[VersionCount, ...]:
         return self._all("version_counts", _version_count_from, **rows.plain_row(call), status=str(status), limit=limit)
@@ -430,12 +439,16 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView,
         return self._all("scheduled_versions", lambda row: row[0], **rows.plain_row(call))
 
     def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
-        wanted = {"queue": call.queue, "workflow": call.workflow, "code_version": call.code_version, "since": since}
-        return self._all("workflows", _workflow_from, namespace=call.namespace, **wanted, skipped=skipped, limit=limit)
+        wanted = {"queue": call.queue, "workflow": call.workflow, "code_version": call.code_version}
+        wanted_at = {**wanted, **self._bound_polls(since)}
+        return self._all(
+            "workflows", _workflow_from, namespace=call.namespace, **wanted_at, skipped=skipped, limit=limit
+        )
 
     def workers(self, call: c.ListWorkers, now: Instant, span_ms: int, limit: int) -> tuple[c.KnownWorker, ...]:
         wanted = {"namespace": call.namespace, "queue": call.queue, "workflow": call.workflow_key}
-        return self._all("workers", _worker_from, **wanted, now=now, span_ms=span_ms, limit=limit)
+        times = {"now": now, "span_ms": span_ms, "ahead_at": now + AHEAD_MS}
+        return self._all("workers", _worker_from, **wanted, **times, limit=limit)
 
     def busy(self, head: Head, now: Instant) -> int:
         wanted = {"namespace": head.namespace, "queue": head.queue, "workflow": head.workflow_key}

@@ -6,6 +6,7 @@ from argparse import ArgumentParser, Namespace
 
 from loom.errors import LoomError
 from loom.kernel import calls as c
+from loom.kernel.model.clock_jumps import is_recent
 from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS, why_outdated
 from loom.kernel.model.heads import Node
 from loom.kernel.text.times import show_instant
@@ -59,7 +60,7 @@ async def _list(store: EventStore, args: Namespace, output: Output) -> None:
 
 def _row(node: Node, now: int) -> tuple[str, ...]:
     supported = ", ".join(node.features) or "none"
-    silent = "" if node.seen_at > now - NODE_LIVE_MS else "silent"
+    silent = "" if is_recent(node.seen_at, NODE_LIVE_MS, now) else "silent"
     return node.instance, node.role, node.version, supported, show_instant(node.seen_at), silent
 
 

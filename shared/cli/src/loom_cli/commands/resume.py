@@ -12,6 +12,7 @@ from loom.client.descendants import list_blocked_descendants
 from loom.client.lists import split_workflow
 from loom.client.once import add_verdict
 from loom.client.quarantine import lift_quarantine
+from loom.client.sleeps import plan_wake
 from loom.client.values.converter import Packed
 from loom.client.values.plain import escape_look_alikes
 from loom.errors import FleetBehind, Invalid, LoomError, NotParked, Refused, ResumeContended
@@ -53,6 +54,7 @@ def _declare(parser: ArgumentParser) -> None:
         "--result", type=read_result, metavar="STEP=JSON", help="give the result of a step that waits, or has `once`"
     )
     parser.add_argument("--fail", type=filled_text, metavar="STEP", help="fail a step with `once` that had no effect")
+    parser.add_argument("--wake", type=filled_text, metavar="NAME", help="end this sleep or timeout now")
     declare_incarnation(parser)
     declare_server(parser)
 
@@ -87,6 +89,8 @@ def read_rate(text: str) -> float:
 
 
 async def _resume(args: Namespace, session: Session) -> Exit:
+    if args.wake:
+        return await _wake(args, session)
     if args.workflow and args.repeat and args.execution is None and not args.blocked:
         return await _repeat_waiting(args, session)
     if args.blocked == (args.execution is not None):
@@ -97,6 +101,22 @@ async def _resume(args: Namespace, session: Session) -> Exit:
         raise Invalid("--result and --fail answer one execution: pass its ID")
     check_answers(args.keep or (), args.repeat or ())
     return await (_resume_blocked if args.blocked else _resume_one)(args, session)
+
+
+async def _wake(args: Namespace, session: Session) -> Exit:
+    if args.execution is None or args.blocked or args.workflow or args.dry_run:
+        raise Invalid("--wake ends a sleep or timeout of one execution: pass only its ID")
+    if args.keep or args.repeat or args.result or args.fail or args.wait:
+        raise Invalid("--wake ends one sleep or timeout: pass no other answer with it")
+    async with session.connect(args.url) as server:
+        seen = c.ReadPark(namespace=args.namespace, execution_id=args.execution, incarnation=args.incarnation)
+        park = await server.store.ask(seen)
+        call = plan_wake(park, args.wake)
+        _check_park(park, args.park)
+        resumed = await server.store.ask(call)
+    session.output.value(resumed, f"event {resumed.resumed_seq}")
+    session.output.say(f"the timer {call.wait} has ended; the next free worker continues the execution")
+    return Exit.COMPLETED
 
 
 async def _resume_one(args: Namespace, session: Session) -> Exit:
@@ -169,6 +189,14 @@ async def _warn_of_descendants(store: EventStore, parent: ExecutionRef, output: 
 def plan_resume(park: c.OpenPark, park_seq: int | None, wait: str | None) -> c.Resume:
     """Return the call that resumes `park`. It answers `wait`, else an operator's wait, else no wait.
 
+    Raises the errors of `_check_park`.
+    """
+    return _resume_call(park.execution, _check_park(park, park_seq), wait or _operator_wait(park.waits))
+
+
+def _check_park(park: c.OpenPark, park_seq: int | None) -> Sequence:
+    """Return the sequence of the open park.
+
     Raises NotParked if the execution is not parked, or not at `park_seq`, and ResumeContended if a newer server has
     answered the park with an event that this version doesn't know.
     """
@@ -179,7 +207,7 @@ def plan_resume(park: c.OpenPark, park_seq: int | None, wait: str | None) -> c.R
         raise NotParked(f"the execution is {park.status}, not parked", **ids)
     if park_seq not in (None, park.park_seq):
         raise NotParked(f"the execution is parked at {park.park_seq}, not at {park_seq}", park_seq=park.park_seq, **ids)
-    return _resume_call(park.execution, park.park_seq, wait or _operator_wait(park.waits))
+    return park.park_seq
 
 
 def _resume_call(execution: ExecutionRef, park_seq: Sequence, wait: str | None) -> c.Resume:
@@ -316,6 +344,12 @@ count. With --workflow instead of an ID, it does so in all parked executions of 
 
 --result gives a result to a step that waits for a retry or a pause. The step gets no further attempt, and its undo gets
 this value. A step with a transaction can't get a result.
+
+--wake ends a sleep now, or lets a timeout expire. The name is `sleep` for `ctx.sleep`, `timeout` for `ctx.timeout`, and
+`paid~timeout` for the timeout of a wait for the message `paid`. If several timers have the name, the command lists
+their ids. Other timers keep their times, and `ctx.now()` doesn't jump:
+
+    loom resume order-17 --wake sleep
 
 A rerun blocks before it would repeat a step or child that has completed. Answer with --keep or --repeat. With
 --blocked, both options only resume the executions that are blocked at the named step or child.

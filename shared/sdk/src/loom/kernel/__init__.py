@@ -14,7 +14,8 @@ One row per execution, its head, decides every write. Five laws keep that true, 
 4. Every change of ownership, and every end, is a compare-and-set on what the caller saw, the incarnation first. Without
    it a late caller throws out an owner that it has never seen. So a reference to a park, a timer, a child or a parent
    includes its incarnation; only a person may write `*` instead. Send, cancel, attach and result name a chain.
-5. Time is never a condition of safety. A lease only settles who may try: a live one is not taken, not even by its own
-   owner, and an expired one writes nothing, even if nobody has taken over yet. The clock is the store's own; if it is
-   wrong, that costs time and repeated work, and nothing else.
+5. Time never decides whose write counts. A lease only settles who may try: a live one is not taken, not even by its own
+   owner, and an expired one writes nothing, even if nobody has taken over yet. The clock is the store's own. A wrong
+   one can't give an execution two histories, but it does harm: it ends timers early or late, and makes fresh data look
+   old. So nothing is deleted for its age while the clock of Postgres is far ahead of a service's.
 """

@@ -347,12 +347,14 @@ class Rows(
 
     def pollers(self, head: Head, since: Instant) -> int:
         polled = (head.namespace, head.queue, head.workflow_key, head.quarantined_at is not None)
-        replays = (replay for key, (seen, replay) in self.polls.items() if key[:4] == polled and seen > since)
+        replays = (
+            replay for key, (seen, replay) in self.list_past_polls().items() if key[:4] == polled and seen > since
+        )
         return sum(replay is None or head.replay <= replay for replay in replays)  # an older worker can't claim it
 
     def known_workflows(self, head: Head, since: Instant) -> tuple[str, ...]:
         polled = set()
-        for (namespace, queue, workflow, quarantined, _), (seen, _) in self.polls.items():
+        for (namespace, queue, workflow, quarantined, _), (seen, _) in self.list_past_polls().items():
             if (namespace, queue) == (head.namespace, head.queue) and not quarantined and seen > since:
                 polled.add(workflow)
         return tuple(sorted(polled)[:100])

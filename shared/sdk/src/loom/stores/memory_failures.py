@@ -85,6 +85,11 @@ class FailureRows(LaneRows, AuditRows):
         overdue = (head for head in parked if head.wake_at is not None and head.wake_at <= overdue_at)
         return cut_in_turns(overdue, lambda head: head.namespace, limit)
 
+    def heads_ahead(self, namespace: Namespace | None, ahead_at: Instant, limit: int) -> tuple[Head, ...]:
+        heads = (head for head in self.heads.values() if namespace in (None, head.namespace))
+        parked = (head for head in heads if head.status is Status.PARKED)
+        return tuple(head for head in parked if min(head.status_at, head.wake_at or 0) > ahead_at)[:limit]
+
     def unsearched(self, overdue_at: Instant) -> tuple[str, ...]:
         return ()
 

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 from collections import Counter, defaultdict
-from collections.abc import MutableMapping
+from collections.abc import Callable, MutableMapping
 
 from loom.ids import Instant, Namespace, WorkflowKey
 from loom.kernel import calls as c
+from loom.kernel.model.clock_jumps import AHEAD_MS
 from loom.kernel.model.events import Event, read_start
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.rollouts.rows import SentVersion, VersionCount
 from loom.kernel.store.change import WriteDescription, WriteRollout
-from loom.stores.memory_workers import Version, list_known
+from loom.stores.memory_workers import Polls, Version, list_known
 
 
 class VersionRows:
@@ -20,6 +21,7 @@ class VersionRows:
     heads: MutableMapping[int, Head]
     log: dict[int, list[Event]]
     schedule_rows: dict[tuple[Namespace, str], c.ScheduleState]
+    now: Callable[[], Instant]
 
     def __init__(self) -> None:
         super().__init__()
@@ -28,10 +30,16 @@ class VersionRows:
         self.descriptions: dict[Version, c.WorkflowDescription] = {}
         self.rollouts: dict[tuple[Namespace, str, str], c.Rollout] = {}
 
+    def list_past_polls(self) -> Polls:
+        """Return the polls, without those from before the clock was set back."""
+        ahead_at = self.now() + AHEAD_MS
+        return {key: poll for key, poll in self.polls.items() if poll[0] <= ahead_at}
+
     def rollout(self, namespace: Namespace, queue: str, workflow: str, since: Instant) -> c.Rollout:
         if chosen := self.rollouts.get((namespace, queue, workflow)):
             return chosen
-        live = {key[2] for key, (seen, _) in self.polls.items() if key[:2] == (namespace, queue) and seen > since}
+        polls = self.list_past_polls()
+        live = {key[2] for key, (seen, _) in polls.items() if key[:2] == (namespace, queue) and seen > since}
         found = (
             (str(WorkflowKey(workflow, version)) in live, first_seen_at, len(version), version)
             for (*address, version), first_seen_at in self.versions.items()
@@ -40,7 +48,7 @@ class VersionRows:
         return c.Rollout(current=max(found, default=(False, 0, 0, "0"))[-1])
 
     def workflows(self, call: c.ListWorkflows, since: Instant, skipped: int, limit: int) -> tuple[c.KnownWorkflow, ...]:
-        known = list_known(self.versions, self.polls, self.descriptions, self.rollouts, call, since)
+        known = list_known(self.versions, self.list_past_polls(), self.descriptions, self.rollouts, call, since)
         return known[skipped : skipped + limit]
 
     def version_counts(self, call: c.ReadRollout, status: Status, limit: int) -> tuple[VersionCount, ...]:

@@ -9,6 +9,7 @@ from itertools import groupby
 
 from loom.ids import Instant, Namespace, WorkflowKey
 from loom.kernel import calls as c
+from loom.kernel.model.clock_jumps import AHEAD_MS
 from loom.kernel.model.heads import Head
 
 Version = tuple[Namespace, str, str, str]
@@ -58,8 +59,10 @@ def list_polling(
             times[queue, owner][workflow] = seen
             replays[queue, owner] = replay
     workers = []
-    for (queue, owner), last in sorted(times.items()):
+    for (queue, owner), polled in sorted(times.items()):
         count = running[queue, owner]
+        # A poll from before the clock was set back proves nothing without a lease.
+        last = {key: at for key, at in polled.items() if count or at <= now + AHEAD_MS}
         # A full worker may not poll for a long time. Its leases show that it lives.
         since = (max(last.values()) if count else now) - span_ms
         if found := [at for key, at in last.items() if at > since and call.workflow_key in (None, key)]:

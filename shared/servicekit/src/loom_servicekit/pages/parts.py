@@ -38,7 +38,7 @@ _STATUSES = {
     "bad": ("failed", "no-worker", "denied"),
     "going": ("running", "open"),
     "waiting": ("pending", "runnable", "parked", "waiting"),
-    "wanted": ("blocked", "paused", "timer-overdue"),
+    "wanted": ("blocked", "paused", "timer-overdue", "timer-ahead"),
     "again": ("continued", "replaced"),
 }
 _TONES = {status: tone for tone, statuses in _STATUSES.items() for status in statuses}

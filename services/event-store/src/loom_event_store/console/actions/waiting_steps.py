@@ -1,4 +1,4 @@
-"""The buttons that end the wait of a step: they run its retry now, or give it a result."""
+"""The buttons that end a wait early: they run a step's retry now, give the step a result, or end a sleep."""
 
 from __future__ import annotations
 
@@ -11,9 +11,10 @@ from loom.client.values.plain import escape_look_alikes
 from loom.errors import Invalid, NotParked
 from loom.ids import ExecutionId, Incarnation, Sequence
 from loom.kernel import calls as c
+from loom.kernel.model.command_ids import name_in
 from loom_event_store.console.actions.form import SEEN, Form
 from loom_event_store.console.actions.questions import READABLE, Choice, Dialog, Question
-from loom_event_store.console.buttons import GIVE_RESULT, REPEAT
+from loom_event_store.console.buttons import GIVE_RESULT, REPEAT, WAKE
 from loom_event_store.console.forms.fields import Field
 from loom_event_store.console.forms.typed import locate_value, read_value
 
@@ -33,7 +34,7 @@ async def _ask_to_repeat(form: Form) -> Question:
 
 
 async def _repeat(form: Form) -> Response:
-    await form.ask(replace(_plan_resume(form), verdict="repeat"))
+    await form.ask(replace(_plan_resume(form), step=form.require("step"), verdict="repeat"))
     return form.go_to(form.address_of(form.require("id")))
 
 
@@ -52,7 +53,29 @@ async def _ask_for_result(form: Form) -> Question:
 
 async def _give_result(form: Form) -> Response:
     result = read_value(_RESULT, form.data)
-    await form.ask(replace(_plan_resume(form), verdict="completed", result=result and escape_look_alikes(result)))
+    call = replace(_plan_resume(form), step=form.require("step"))
+    await form.ask(replace(call, verdict="completed", result=result and escape_look_alikes(result)))
+    return form.go_to(form.address_of(form.require("id")))
+
+
+async def _ask_to_wake(form: Form) -> Question:
+    id, timer = form.require("id"), form.require("timer")
+    if name_in(timer) == "sleep":
+        text = "The workflow continues as if the sleep were over. Its other timers keep their times."
+    else:
+        text = "The workflow gets the error of this timeout, as if the time were up. That can fail the execution."
+    return Question(
+        title=f"End {timer} now",
+        text=text,
+        back=form.address_of(id),
+        shown=await _pin_park(form),
+        choices=(Choice("End it"),),
+        commands=(form.commands.format("resume", id, wake=timer),),
+    )
+
+
+async def _wake(form: Form) -> Response:
+    await form.ask(replace(_plan_resume(form), wait=form.require("timer"), verdict="completed"))
     return form.go_to(form.address_of(form.require("id")))
 
 
@@ -60,7 +83,7 @@ async def _pin_park(form: Form) -> Node:
     """Return the hidden field with the open park, so that the button can't end a later wait."""
     head = await form.read_head(form.require("id"))
     if head.park_seq is None:
-        raise NotParked(f"{head.execution_id} is {head.display_status}, so its step no longer waits")
+        raise NotParked(f"{head.execution_id} is {head.display_status}, so it no longer waits")
     return input(type="hidden", name=SEEN, value=f"{int(head.incarnation)} {head.park_seq}")
 
 
@@ -74,9 +97,12 @@ def _plan_resume(form: Form) -> c.Resume:
         execution_id=ExecutionId(form.require("id")),
         incarnation=Incarnation(incarnation),
         park_seq=Sequence(park_seq),
-        step=form.require("step"),
         batch_id=form.idempotency_key,
     )
 
 
-DIALOGS = (Dialog(REPEAT, _ask_to_repeat, _repeat), Dialog(GIVE_RESULT, _ask_for_result, _give_result))
+DIALOGS = (
+    Dialog(REPEAT, _ask_to_repeat, _repeat),
+    Dialog(GIVE_RESULT, _ask_for_result, _give_result),
+    Dialog(WAKE, _ask_to_wake, _wake),
+)

@@ -61,7 +61,8 @@ class Resume(Call[Resumed]):
     verdict: Literal["completed", "failed", "repeat"] | None = None
     """The answer to a park with the wait `once`, whose `at` is the step.
 
-    The step has `completed`, has `failed` without any effect, or must `repeat`.
+    The step has `completed`, has `failed` without any effect, or must `repeat`. Without a `step`, `completed` ends the
+    sleep or timeout in `wait` before its time.
     """
     result: RawJson | None = None
     """The step's result, if the verdict is `completed`."""

@@ -9,6 +9,7 @@ from itertools import pairwise
 from loom.ids import Instant
 from loom.kernel.calls import SUSPECT, Cause, Reason
 from loom.kernel.debts.reasons import CODES as OF_DEBTS
+from loom.kernel.explain import clock_jumps
 from loom.kernel.explain.rollouts import advise_on_choice
 from loom.kernel.model.blocks import BlockCode
 from loom.kernel.model.command_ids import name_in
@@ -83,6 +84,7 @@ _OF_STEPS = (
 
 _NEXT = {
     "budget-held": "Running steps have reserved the budget. The step begins when enough of the budget is free again.",
+    "timer-ahead": clock_jumps.ADVICE,
     "timer-overdue": "The timers service should resume the execution. Check that the service is running.",
     "satisfied": "The supervisor resumes the execution within seconds.",
     "returned": AFTER_RETURN,
@@ -126,6 +128,8 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return _format_delayed_step(reason, left)
         case "pause" | "pause-ahead" | "pause-over":
             return format_pause_reason(reason)
+        case "timer-ahead":
+            return f"waits another {left} for {reason.key}, which had {reason.detail} left while the clock was ahead"
         case "timer-overdue":
             return f"should have woken up {past} ago"
         case "satisfied":

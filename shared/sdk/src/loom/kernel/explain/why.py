@@ -8,6 +8,7 @@ from difflib import get_close_matches
 
 from loom.ids import ExecutionId, Instant, WorkflowKey
 from loom.kernel.calls import Cause, Reason, Why
+from loom.kernel.explain.clock_jumps import explain_ahead
 from loom.kernel.explain.text import format_reason
 from loom.kernel.model.approvals import DECISION, Approval, format_deciders
 from loom.kernel.model.heads import LIVE, Head, Pin, Status
@@ -51,6 +52,7 @@ BY_URGENCY = (
     "no-worker",
     "workers-full",
     "timer-overdue",
+    "timer-ahead",
     "budget",
     "approval",
     "message",
@@ -188,7 +190,9 @@ def _why_waiting(head: Head, wait: Wait, diagnostics: Diagnostics) -> Iterator[R
     match wait:
         case TimerWait(timer=timer) if timer.wake_at is not None:
             is_waiting = head.status is Status.RUNNING or timer.wake_at > diagnostics.now
-            if rate_of(wait) == PLACE and is_waiting:
+            if ahead := explain_ahead(head, wait, diagnostics.now):
+                yield ahead
+            elif rate_of(wait) == PLACE and is_waiting:
                 yield Reason(code="slow-retry", until=timer.wake_at if head.status is Status.PARKED else None)
             elif delays := list_rate_delays([wait], head.status_at, diagnostics.now):
                 yield from delays

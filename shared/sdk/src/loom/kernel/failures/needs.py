@@ -32,6 +32,7 @@ from loom.kernel.failures.text import (
 from loom.kernel.failures.workers import CAUSES_MAX, describe_workers
 from loom.kernel.model.approvals import Approval
 from loom.kernel.model.budget_waits import list_demands
+from loom.kernel.model.clock_jumps import AHEAD_MS
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.gates import describe_risk, list_pending
 from loom.kernel.model.heads import Head, Status
@@ -156,6 +157,7 @@ def _group_all(
         "unfenced": _find_without_queue,
         "no-progress": _find_without_progress,
         "timer-overdue": _find_overdue,
+        "timer-ahead": _find_ahead,
         "budget": _find_without_budget,
         "approval": _find_without_decision,
         "messages-waiting": _find_before_messages,
@@ -404,6 +406,12 @@ def _find_overdue(view: AttentionView, namespace: Namespace | None, now: Instant
     for head in heads:
         if not is_troubled(head) and any(isinstance(wait, TimerWait) for wait in head.waits):
             yield NeedyExecution.of(head, c.Reason(code="timer-overdue", since=head.wake_at))
+
+
+def _find_ahead(view: AttentionView, namespace: Namespace | None, now: Instant) -> Iterator[NeedyExecution | None]:
+    yield from _mark_if_full(heads := view.heads_ahead(namespace, Instant(now + AHEAD_MS), LOOKED_MAX))
+    for head in heads:
+        yield NeedyExecution.of(head, c.Reason(code="timer-ahead", since=now))
 
 
 def _is_full(view: AttentionView, head: Head, now: Instant) -> bool:

@@ -115,6 +115,9 @@ class FailureView(OriginView, Protocol):
     def overdue_heads(self, namespace: Namespace | None, overdue_at: Instant, limit: int) -> tuple[Head, ...]:
         """Return up to `limit` parked heads that should have woken by `overdue_at`. The namespaces take turns."""
 
+    def heads_ahead(self, namespace: Namespace | None, ahead_at: Instant, limit: int) -> tuple[Head, ...]:
+        """Return up to `limit` heads that have parked on a timer after `ahead_at`, a time that is yet to come."""
+
     def unsearched(self, overdue_at: Instant) -> tuple[str, ...]:
         """Return the codes of the needs for which the four methods above don't search all rows of the store."""
 

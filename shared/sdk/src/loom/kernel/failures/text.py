@@ -63,6 +63,7 @@ _LISTED_BY = {
     "hung": ("hung steps", "ask `loom why` about the executions in `loom list --status running`"),
     "no-worker": ("executions without a worker", "`loom queues list` and `loom list --status runnable` list them"),
     "unfenced": ("executions without a queue", "ask `loom why` about the executions in `loom list --status pending`"),
+    "timer-ahead": ("timers that end too late", "ask `loom why` about the executions in `loom list --status parked`"),
     "timer-overdue": ("overdue timers", "ask `loom why` about the executions in `loom list --status parked`"),
     "no-progress": (
         "executions without progress",
@@ -185,6 +186,8 @@ def format_need(head: Head, reason: Reason, *, count: int, more: bool) -> str:
         case "log-filling":
             events = f"{'' if one else 'the oldest '}{reason.count:,} events"
             return f"{number} of {head.workflow} {'has' if one else 'have'} a nearly full event log ({events})"
+        case "timer-ahead":
+            return f"{number} wait{'s' if one else ''} too long for a timer, because the store's clock has gone back"
         case "undo-held":
             return f"{number} of {head.workflow} {'has' if one else 'have'} undos that a cleanup holds up"
         case "messages-waiting":

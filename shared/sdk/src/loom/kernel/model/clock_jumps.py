@@ -1,8 +1,16 @@
-"""Protection of leases and delays against a clock that goes back."""
+"""Protection of leases, delays and signs of life against a clock that goes back."""
 
 from __future__ import annotations
 
 from loom.ids import Instant
+
+AHEAD_MS = 600_000
+"""A stored time that is so long after now proves that the clock has gone back. A snapshot may be a little older."""
+
+
+def is_recent(seen_at: int, span_ms: int, now: int) -> bool:
+    """Return whether a process was seen within `span_ms`. One that was last seen in the future may be long dead."""
+    return now - span_ms < seen_at <= now + AHEAD_MS
 
 
 def limit_to_length(until: Instant, length_ms: int | None, now: Instant) -> Instant:

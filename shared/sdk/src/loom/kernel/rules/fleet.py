@@ -7,7 +7,7 @@ from dataclasses import replace
 from loom.errors import FleetBehind, Invalid, LeaseHeld, UnchangedMismatch
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.model.clock_jumps import limit_to_length
+from loom.kernel.model.clock_jumps import is_recent, limit_to_length
 from loom.kernel.model.gates import FEATURES, NODE_KEPT_MS, NODE_LIVE_MS, REPLAY_8, UNAWAITED_STEPS
 from loom.kernel.model.heads import LeaderLease, Node
 from loom.kernel.store.change import (
@@ -64,7 +64,8 @@ def check_known(view: View, name: str, tx: TxContext) -> None:
     """Raise Invalid if this version doesn't know the feature, FleetBehind if another running process doesn't."""
     if name not in FEATURES:
         raise Invalid(f"this version knows no feature {name}: it knows {', '.join(FEATURES)}")
-    behind = [node for node in view.fleet() if node.seen_at > tx.now - NODE_LIVE_MS and name not in node.features]
+    live = [node for node in view.fleet() if is_recent(node.seen_at, NODE_LIVE_MS, tx.now)]
+    behind = [node for node in live if name not in node.features]
     if behind:
         nodes = ", ".join(f"{node.instance} ({node.role} {node.version})" for node in behind)
         raise FleetBehind(

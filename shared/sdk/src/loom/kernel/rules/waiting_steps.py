@@ -12,6 +12,7 @@ from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import TimerWait, Wait, is_pause_delay, pause_of
 from loom.kernel.model.raw_json import UNREADABLE
+from loom.kernel.model.sleeps import list_sleeps
 from loom.kernel.store.view import View
 
 PAGE = 200
@@ -49,6 +50,16 @@ def can_take_result(view: View, head: Head, step: str) -> bool:
             execution_id=head.execution_id,
         )
     return is_waiting
+
+
+def require_sleep(view: View, head: Head, id: str) -> Wait:
+    """Return the park's sleep or timeout with this id. Raises IllegalTransition, also for a step with such a name."""
+    if id not in list_sleeps(head.waits) or _locate_last_event(view, head, id) is not None:
+        raise IllegalTransition(
+            f"{head.execution_id} waits for no sleep or timeout {id}: to run a step's retry now, repeat that step",
+            execution_id=head.execution_id,
+        )
+    return next(wait for wait in head.waits if wait.id == id)
 
 
 def list_timers(waits: Iterable[Wait], step: str) -> list[str]:

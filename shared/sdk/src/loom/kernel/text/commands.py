@@ -11,13 +11,17 @@ from loom.errors import NonDeterminism
 from loom.ids import ExecutionRef, Instant
 from loom.kernel.calls import SUSPECT, Need, Pause, Reason
 from loom.kernel.model.blocks import UNKNOWN_PARAMETER, BlockCode
+from loom.kernel.model.command_ids import is_command_id, name_in
 from loom.kernel.model.gates import REPLAY_10, REPLAY_11
 from loom.kernel.model.heads import Head, awaits_first_claim
+from loom.kernel.model.parks import WITHIN_MARK
 from loom.kernel.model.questions import read_block_code
 from loom.kernel.model.routed_steps import name_job
+from loom.kernel.model.sleeps import is_sleep
 from loom.kernel.model.tallies import FAILED_ITEMS, count_unsettled
 from loom.kernel.model.times import LAST
 from loom.kernel.store.pauses import suggest_rate
+from loom.kernel.store.rates import WAIT_PREFIX
 
 UNSETTLED = "the outcome is unknown: "
 """Begins the message of a cause whose executions wait for a verdict. Version 0.5.0 has no other sign of that."""
@@ -161,6 +165,8 @@ class Commands:
                 if step := name_job(reason.key):
                     return commands.format_for_pause("pause", "step", step)
                 return commands.format_for_pause("pause", "workflow", reason.key)
+            case "timer-ahead" if isinstance(reason, Reason) and reason.key:
+                return commands._format_timer_end(execution.execution_id, reason.key)
             case "paused" if queue:
                 return commands.format("queues", "resume", queue)
             case "running-limit" | "open-limit" if queue and reason.key:
@@ -190,6 +196,15 @@ class Commands:
             case "message":
                 return commands.format("send", execution.execution_id, reason.message or "", "PAYLOAD", key=reason.key)
         return None
+
+    def _format_timer_end(self, id: str, timer: str) -> str | None:
+        """Return the command that ends this timer now. None for that of an approval, a batch or an undo."""
+        if is_sleep(timer):
+            return self.format("resume", id, wake=timer)
+        if timer.startswith(WAIT_PREFIX):
+            return self.format("resume", id)  # the step then asks its rate again
+        is_retry = is_command_id(timer) and "~" not in name_in(timer) and not timer.endswith(WITHIN_MARK)
+        return self.format("resume", id, repeat=timer) if is_retry else None
 
     def format_for_schedule(self, code: str, name: str, last_id: str | None) -> str:
         """Return the command for a schedule in this trouble. `last_id`: its last execution."""

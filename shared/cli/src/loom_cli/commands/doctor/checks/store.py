@@ -9,6 +9,7 @@ from typing import get_args
 from loom.clock import Clock
 from loom.ids import Instant
 from loom.kernel import calls as c
+from loom.kernel.model.clock_jumps import is_recent
 from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS, RISKS
 from loom.kernel.model.heads import LeaderLease, Node
 from loom.kernel.text.commands import Commands
@@ -18,6 +19,7 @@ from loom.stores.surfaces import why_unguarded
 from loom_cli.commands.doctor.checks.findings import Finding, ok, skip, wrong
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
 from loom_servicekit.bus.topics import ServiceName
+from loom_servicekit.database.sqlite import RESET_CLOCK, WARNED_AHEAD_MS
 from loom_supervisor.audit import EVERY_MS as AUDIT_MS
 
 CLOCK_OFF_MS = 1_000
@@ -36,7 +38,7 @@ async def check_store(store: EventStore, settings: DoctorSettings, clock: Clock,
     rounds = intervals_of(settings)
     leader_leases = [await store.ask(c.ReadLeaderLease(name=name)) for name in rounds]
     return [
-        _check_clock(info.now, before, after),
+        _check_clock(info, before, after),
         await _check_epoch(store, info.epoch),
         await _check_surfaces(store),
         *_check_features(info, commands),
@@ -60,14 +62,18 @@ def intervals_of(settings: DoctorSettings) -> Mapping[str, int]:
     }
 
 
-def _check_clock(now: Instant | None, before: Instant, after: Instant) -> Finding:
+def _check_clock(info: c.StoreInfo, before: Instant, after: Instant) -> Finding:
     """Compare the clocks. `before` and `after`: this machine's time before and after it read the store's `now`."""
+    now = info.now
     if now is None:
         return skip("clock", "the event store does not report its clock", "upgrade the event store")
     off_ms = now - min(max(now, before), after)
     if abs(off_ms) <= CLOCK_OFF_MS:
         return ok("clock", f"differs from this machine's clock by less than {show_duration(CLOCK_OFF_MS)}")
     found = f"{show_duration(abs(off_ms))} {'ahead of' if off_ms > 0 else 'behind'} this machine's clock"
+    if info.database == "sqlite" and off_ms > WARNED_AHEAD_MS:
+        # The file's clock never goes back, so NTP alone may not help.
+        return wrong("clock", found, RESET_CLOCK)
     return wrong("clock", found, "synchronise the clocks of the database server and this machine with NTP")
 
 
@@ -104,7 +110,7 @@ def _check_features(info: c.StoreInfo, commands: Commands) -> Iterator[Finding]:
 def _check_fleet(fleet: Sequence[Node], now: Instant) -> Iterator[Finding]:
     for role in get_args(ServiceName):
         nodes = [node for node in fleet if node.role == role]
-        live = [node for node in nodes if node.seen_at > now - NODE_LIVE_MS]
+        live = [node for node in nodes if is_recent(node.seen_at, NODE_LIVE_MS, now)]
         yield _check_service(role, live, len(nodes) - len(live))
 
 
