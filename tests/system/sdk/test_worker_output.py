@@ -42,6 +42,8 @@ async def flood(shortage: str) -> None:
         threading.Thread.start = refuse
     if shortage == "descriptors":
         resource.setrlimit(resource.RLIMIT_NOFILE, (3, 3))
+    if shortage == "nothing":
+        logging.getLogger("loom.worker.watchdog").addFilter(lambda _: pathlib.Path("watchdog logs").touch() or True)
     logging.warning("x" * 1_000_000)
 
 async def obey(client):
@@ -61,7 +63,7 @@ async def obey(client):
 async def main():
     store = Twins()
     jobs = [in_thread, in_process, in_program, flood]
-    worker = loom.Worker(store, jobs, ttl_ms=int(sys.argv[1]), poll_wait_ms=100, processes=1)
+    worker = loom.Worker(store, jobs, ttl_ms=int(sys.argv[1]), drain_ms=500, poll_wait_ms=100, processes=1)
     obeying = asyncio.create_task(obey(loom.Client(store)))
     obeying.add_done_callback(lambda _: worker.stop())
     await worker.run(owns_process=True)
@@ -146,6 +148,18 @@ def test_a_worker_whose_reader_stalls_exits(tmp_path, shortage):
     """The blocked loop has the lock of the log, so the watchdog's first line blocks, too."""
     with run_worker(tmp_path, lease_ms=2_000) as (worker, reader):
         worker.start("flood", shortage)
+
+        assert worker.process.wait(60) == 1
+        os.close(reader)
+
+
+def test_sigterm_ends_a_worker_whose_watchdog_is_blocked_in_the_log(tmp_path):
+    """The lease lasts an hour here, so nothing else would end the worker."""
+    with run_worker(tmp_path, lease_ms=3_600_000) as (worker, reader):
+        worker.start("flood", "nothing")
+        block_until((tmp_path / "watchdog logs").exists)
+
+        worker.process.terminate()
 
         assert worker.process.wait(60) == 1
         os.close(reader)

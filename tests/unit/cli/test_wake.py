@@ -196,5 +196,5 @@ async def test_the_advice_for_a_timer_from_the_future_ends_it(shell, harness, ki
     await shell(*shlex.split(advice.partition("loom ")[2], comments=True))
 
     assert "1 execution waits too long for a timer" in needs.out
-    assert "which had 1m00s left while the clock was ahead" in why.out
+    assert "that had only 1m00s left while the clock was ahead" in why.out
     assert (await execution.head()).status != "parked"

@@ -124,12 +124,10 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
             return f'has waited {past} for the approval "{reason.key}"{by}'
         case "timer":
             return f"sleeps for another {left}"
-        case "rate" | "budget" | "budget-held":
-            return _format_delayed_step(reason, left)
+        case "rate" | "budget" | "budget-held" | "timer-ahead":
+            return _format_delay(reason, left)
         case "pause" | "pause-ahead" | "pause-over":
             return format_pause_reason(reason)
-        case "timer-ahead":
-            return f"waits another {left} for {reason.key}, which had {reason.detail} left while the clock was ahead"
         case "timer-overdue":
             return f"should have woken up {past} ago"
         case "satisfied":
@@ -230,7 +228,9 @@ def _format_full_workers(head: Head, reason: Reason) -> str:
     return full
 
 
-def _format_delayed_step(reason: Reason, left: str) -> str:
+def _format_delay(reason: Reason, left: str) -> str:
+    if reason.code == "timer-ahead":
+        return f"waits another {left} for a timer that had only {reason.detail} left while the clock was ahead"
     if cause := misfit_of(reason.detail):
         return f"waits for a worker with newer code, because {cause}"
     if reason.code == "rate":
