@@ -24,6 +24,7 @@ CHANGED_CALLS = "acquire_leadership,append,claim_runnable,heartbeat,lift_pause,r
 DRILLS: Mapping[str, Sequence[str]] = {
     "last-release": ("NAME=last-release", "ARGS=--sample"),
     "bad-days": ("NAME=bad-days",),
+    "machine": ("NAME=machine",),
     "upgrade": ("NAME=upgrade",),
     "storm": ("NAME=storm", "ARGS=--form short"),
     "network": ("NAME=network", "ARGS=--short"),

@@ -10,7 +10,7 @@ SLOW ?= $(if $(ARGS),long,long quick system)
 
 # The drills of `make test-long`, beside a short form of the interleavings.
 LONG := slow brokers databases s3 dumps embedded versions chart agents laws shop real-shop conformance access typed-starts \
-        boot-storm failover frozen limits budgets asks again killpoints receipts outages pauses batch neighbours bad-days shards upgrade last-release jaeger fuzz soak storm network
+        boot-storm failover frozen limits budgets asks again killpoints receipts outages pauses batch neighbours bad-days machine shards upgrade last-release jaeger fuzz soak storm network
 
 # A drill without a recipe of its own is a package of tools/drills.
 drill-%: $(DEV)
@@ -38,6 +38,7 @@ drill-laws: $(DEV) ## Simulate all of Loom for MINUTES=15, then check 500 random
 drill-killpoints: ## Kill a worker before and after each write of a workflow, and list the repeated effects
 drill-neighbours: ## Check that executions that kill or block their worker don't harm others
 drill-bad-days: .postgres ## Run healthy orders beside hanging APIs, hung threads and parsers, leaks, crashes and deploys, with default settings; ARGS="--only batch deploys" selects troubles
+drill-machine: .postgres .pgbouncer .faketime ## Take threads, readers, logins, CPU time and power from Loom under load, and let its clocks jump; ARGS="--only threads cpu" selects scenes
 drill-again: .postgres ## Kill workers and servers among 10,000 messages that start 100 ids again and again
 drill-asks: .postgres ## Kill workers and servers among 1,000 requests, and race deciders against 100 timeouts
 drill-outages: .postgres ## Stop Postgres for 15 s and 120 s while 100 steps without keys finish, and count their effects; ARGS=15 runs one
