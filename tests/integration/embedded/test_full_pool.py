@@ -101,7 +101,7 @@ async def test_logins_run_side_by_side_and_hold_up_no_call(postgres):
         door.is_open.clear()
 
         assert await call_at_once(pool, 100) == [1] * 100
-        await until(lambda: door.logins == SIZE - 1)
+        await until(lambda: door.logins == SIZE - 1, within_s=10)
 
         door.is_open.set()
         await until(lambda: pool.count_connections()["idle"] == SIZE)

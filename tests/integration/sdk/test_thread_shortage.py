@@ -66,7 +66,7 @@ async def test_a_short_shortage_costs_a_job_no_attempt(job, arguments):
     async with open_client() as client:
         with refusing_threads() as refused:
             execution = await client.start(job, *arguments)
-            await until(lambda: len(refused) >= 2)
+            await until(lambda: len(refused) >= 2, within_s=10)
 
         await execution.result()
 

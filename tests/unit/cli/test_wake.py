@@ -55,6 +55,11 @@ async def waiter(ctx: loom.Context) -> str:
 
 
 @loom.workflow
+async def impatient(ctx: loom.Context) -> str:
+    return await ctx.receive("paid", timeout=DAY_S)
+
+
+@loom.workflow
 async def fragile(ctx: loom.Context) -> None:
     await ctx.sleep(DAY_S)
     await note("slept")
@@ -114,7 +119,6 @@ async def test_one_of_two_sleeps_needs_its_id_and_the_other_keeps_its_time(env):
 
 @on_loom
 async def test_a_rerun_does_not_repeat_a_woken_sleep(env):
-    """Reruns only recognise the answer of a due timer."""
     await start_parked(env, fragile)
     await env.client.resume("it", wake="sleep")
     await env.until("it", "failed")
@@ -125,6 +129,19 @@ async def test_a_rerun_does_not_repeat_a_woken_sleep(env):
 
     assert (await env.client.get("it")).ended_at - failed.ended_at < 60_000
     assert effects == ["slept", "failed"]
+
+
+@on_loom
+async def test_a_rerun_knows_that_a_woken_timeout_has_expired(env):
+    """It waits for the message again, as after a timeout that was due."""
+    await start_parked(env, impatient)
+    await env.client.resume("it", wake="paid~timeout")
+    await env.until("it", "failed")
+
+    await env.client.rerun("it")
+    await env.client.send("it", "paid", "at last")
+
+    assert await env.client.result("it") == "at last"
 
 
 @pytest.fixture

@@ -285,5 +285,7 @@ def list_faults(folder: Path) -> Iterator[str]:
     """
     for log in sorted(folder.glob("*.log")):
         for line in log.read_text("utf-8", "replace").splitlines():
+            if "Loom deletes no old data" in line:
+                continue  # the drill has put the store's clock ahead
             if " ERROR loom" in line or line.startswith("Traceback"):
                 yield f"{log.stem}: {line}"
