@@ -20,6 +20,7 @@ SCENES = {
     "dead-output": shortages.end_reader,
     "stalled-output": shortages.stall_reader,
     "descriptors": shortages.refuse_descriptors,
+    "leak": shortages.leak_descriptors,
     "sqlite-behind": clocks.boot_behind,
     "sqlite-ahead": clocks.reset_files,
     "postgres-ahead": clocks.put_postgres_ahead,

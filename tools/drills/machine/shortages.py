@@ -104,6 +104,23 @@ async def refuse_descriptors(site: Site) -> None:
     site.check(lines <= LOG_LINES_MAX, f"the server has logged {lines:,} lines")
 
 
+async def leak_descriptors(site: Site) -> None:
+    """A worker has no free file descriptor. It must exit, or it would keep the jobs that it can't run."""
+    await site.serve()
+    worker = site.work()
+    await site.await_status(await site.order(), "completed")
+
+    async with site.load():
+        await asyncio.sleep(2)
+        resource.prlimit(worker.pid, resource.RLIMIT_NOFILE, (3, 3))
+        site.check(await wait_for(worker.poll, EXIT_S), f"the worker still runs after {EXIT_S} s")
+    site.work()
+    # Until the exit, the steps couldn't open the ledger. Some orders have failed, and their refunds have blocked.
+    await site.await_orders()
+    await site.command("resume", "--blocked")
+    await site.judge_orders(has_crashed=True, may_fail=True)
+
+
 async def starve(site: Site) -> None:
     """Ten busy processes compete for each core. Parents must still finish, and no lease may expire."""
     await site.serve()

@@ -158,18 +158,27 @@ class Site:
             keys[effect, id].append(key)
         return keys
 
-    async def judge_orders(self, *, has_crashed: bool = False) -> None:
+    async def await_orders(self) -> None:
+        """Wait until each order has ended or is blocked, but no longer than a recovery may take."""
+        await wait_for(lambda: self._have_ended(self.orders), RECOVERY_S, every_s=1)
+
+    async def judge_orders(self, *, has_crashed: bool = False, may_fail: bool = False) -> None:
         """Check that each order completes, with one charge and one parcel.
 
-        After a crash, a step that was running may run again, but only with the same idempotency key.
+        After a crash, a step that was running may run again, but only with the same idempotency key. With
+        `may_fail`, an order may fail instead, without a parcel and with the money back.
         """
-        await wait_for(lambda: self._have_ended(self.orders), RECOVERY_S, every_s=1)
+        await self.await_orders()
         statuses = {id: await self.read_status(id) for id in self.orders}
         ledger, wrong = self.read_ledger(), []
         for id, status in statuses.items():
             keys = [ledger[effect, id] for effect in ("charge", "ship", "refund")]
             charges, parcels, refunds = (len(set(each) if has_crashed else each) for each in keys)
-            if status not in ("completed", "deleted") or (charges, parcels, refunds) != (1, 1, 0):
+            if may_fail and status == "failed":
+                is_right = parcels == 0 and charges <= refunds <= 1
+            else:
+                is_right = status in ("completed", "deleted") and (charges, parcels, refunds) == (1, 1, 0)
+            if not is_right:
                 wrong.append(f"{id} is {status} with {charges} charges, {parcels} parcels and {refunds} refunds")
         self.counts["orders"] = len(self.orders)
         self.check(self.orders, "no order was started")
