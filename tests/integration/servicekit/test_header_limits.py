@@ -6,6 +6,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
+import loom
 from loom.stores.memory import MemoryEventStore
 from loom_servicekit.observing.metric_export import _serve_prometheus
 from loom_servicekit.settings import HEADER_BYTES_MAX
@@ -45,6 +46,17 @@ def test_the_limit_is_exact(port, excess, status):
 def test_a_request_without_an_end_is_refused(port, sent):
     """The server doesn't wait for the rest."""
     assert read_status(port, sent) == 431
+
+
+async def test_the_sdk_reports_the_refusal_as_that_of_loom(port, monkeypatch):
+    """An operator would otherwise search the log of a proxy that doesn't exist."""
+    monkeypatch.setenv("LOOM_API_KEY", "k" * HEADER_BYTES_MAX)
+
+    async with loom.Client(f"http://127.0.0.1:{port}") as client:
+        with pytest.raises(loom.errors.LoomError, match=r"^Loom at .* status 431, because .* in the body") as raised:
+            await client.get("order-17")
+
+    assert "proxy" not in str(raised.value)
 
 
 @pytest.mark.parametrize(("count", "status"), [(17, 200), (18, 431)])

@@ -12,11 +12,14 @@ BODY_ADVICE = (
 LOCATION_CHARS = 200
 LOGIN_ADVICE = "put its user and password into LOOM_PROXY, as in http://USER:PASSWORD@HOST:PORT, or correct them"
 SLASH_ADVICE = "let it pass %2F unchanged (Envoy Gateway: `escapedSlashesAction: KeepUnchanged`)"
+_OWN_431 = b"the request's URL and headers have more than "  # the only error of Loom's that is plain text
 TIMEOUT_ADVICE = "let it wait 15 s or longer (nginx: `proxy_read_timeout`)"
 
 
 def explain_status(server: str, request: Request, response: Response) -> str:
     """Return who responded with which status, and what to do. `server`: the host and port of the request."""
+    if response.status == 431 and response.body.startswith(_OWN_431):
+        return f"Loom at {server} responded with status 431, because {response.body[:200].decode(errors='replace')}"
     name = f" ({response.server[:40]})" if response.server else ""
     place = "before" if response.status == 407 else "at"  # only a proxy with an address of its own asks for that login
     return f"a proxy{name} {place} {server} responded with status {response.status}{_advise(request, response)}"
