@@ -1,188 +1,104 @@
-"""An operator who pastes the commands of `loom why` or `loom needs` ends the trouble, and the books are right."""
-# ruff: noqa: D103 - workflows are named by what they do
+"""An operator who follows the advice of `loom why`, `loom needs` or the console ends the trouble, with right books.
+
+The stories are in `tests/fixtures/advice/stories`, and `plots.py` beside them explains how to add one.
+"""
 
 import asyncio
 import re
-import shlex
-from dataclasses import dataclass, field
+from pathlib import Path
 
 import pytest
 
 import loom
-from loom.flow import Limit
+import tests.fixtures.advice.stories  # noqa: F401 - adds the stories
 from loom.kernel import calls as c
-from loom.kernel.model.heads import Status
-from loom.kernel.model.replay_rules import REPLAY
-from loom.worker.process.schedules import list_declared
-from tests.fixtures.cli.shell import Shell
-from tests.fixtures.sdk.bank import DAY, HOUR, MINUTE, Bank, End, charge, do, pay, play
+from loom.kernel.explain.why import BY_URGENCY
+from loom.kernel.model.blocks import BlockCode
+from tests.fixtures.advice.plots import STORIES, play
+from tests.fixtures.advice.world import DAY, HOUR
 from tests.fixtures.sdk.virtually import virtually
 
-FILLED = {"JSON": '"a"', "DECISION": "true", "PAYLOAD": "1", "N": "9", "REASON": "checked"}
-DOWN, LOST = {"down": {"charge a": DAY}}, {"lost": {"charge a": 1}}
+ROOT = Path(__file__).parents[3]
+SYSTEM_STORIES = ROOT / "tests/system/cli/test_advice.py"
 
+pytestmark = pytest.mark.filterwarnings("ignore:coroutine 'notify' was never awaited")  # the mistake of one story
 
-async def read(env, *words):
-    shell = Shell()
-    shell.store = env.memory
-    return await shell(*words)
-
-
-async def list_advice(env, command):
-    lines = re.findall(r"^ +loom (.*)", (await read(env, *shlex.split(command))).out, re.MULTILINE)
-    only_explain = lines and lines[0].startswith("why ") and lines[1:] in ([], ["audit w"])
-    return await list_advice(env, lines[0]) if only_explain else lines
-
-
-async def paste(env, line):
-    words = [re.sub(r"\b[A-Z]+$", lambda found: FILLED[found[0]], word) for word in shlex.split(line)]
-    done = await read(env, *words, *(["--yes"] if words[0] in ("rerun", "undo") else []))
-    assert done.exit == 0, done
-
-
-async def list_needs(env):
-    return [need["code"] for need in (await read(env, "needs", "--json")).document["items"]]
-
-
-def charge_with(**options):
-    async def order(ctx):
-        await charge.options(**options)()
-
-    return order
-
-
-async def charge_once(ctx):
-    await loom.step(once=True)(charge.plain)()
-
-
-async def collect(ctx):
-    await ctx.map(charge.options(retry=None), ["a", "b"], on_error="collect")
-
-
-async def approve(ctx):
-    await ctx.approval("refund")
-
-
-async def pay_and_wait(ctx):
-    await pay()
-    await ctx.receive("packed")
-
-
-async def sleep_first(ctx):
-    await ctx.sleep(MINUTE)
-
-
-@loom.workflow
-async def payment(ctx):
-    await charge()
-
-
-async def pay_in_group(ctx):
-    await ctx.sleep(MINUTE)
-    await ctx.run_child(payment.options(group="shop"))
-
-
-async def overspend(ctx):
-    ctx.budget(3, "usd")
-    for card in "ab":
-        await charge.options(reserve={"usd": 2})(card)
-
-
-async def damage(env):
-    await env.memory.overwrite((await env.client.get("w")).ref, {"status": Status.COMPLETED}, {})
-    await read(env, "audit")
-
-
-async def lose_owners(env):
-    await env.stop(env.worker)
-    for secret in "012":
-        await asyncio.sleep(5 * MINUTE)
-        poll = {"workflows": ("order@0",), "max": 1, "grant_secret": secret * 32, "owner": secret}
-        await env.memory.ask(c.ClaimRunnable(namespace="default", queue="default", replay=REPLAY, **poll))
-    env.work(loom.workflow(name="order")(sleep_first))
-
-
-@dataclass
-class Trouble:
-    """`command`: a part of the advised line. `cause`: what happens after ten seconds."""
-
-    order: object
-    command: str
-    end: End
-    bank: dict = field(default_factory=dict)
-    cause: object = None
-    sources: tuple = ("why w", "needs")
-
-
-PAID, DONE = End("completed", ["charge a"]), End("completed", [])
-TROUBLES = {
-    "blocked": Trouble(charge_with(retry=loom.Retry(1, then="block")), "resume", PAID, DOWN),
-    "failed": Trouble(charge_with(retry=None), "rerun", PAID, DOWN),
-    "failed items": Trouble(collect, "rerun", End("completed", ["charge b", "charge a"]), DOWN),
-    "once, with an effect": Trouble(charge_once, "--result", PAID, LOST),
-    "once, without one": Trouble(charge_once, "--repeat", PAID, DOWN),
-    "once, given up": Trouble(charge_once, "--fail", End("failed", []), DOWN),
-    "approval": Trouble(approve, "decide", DONE),
-    "message": Trouble(pay_and_wait, "send", PAID, sources=("why w",)),
-    "paused": Trouble(sleep_first, "queues", DONE, cause=lambda env: read(env, "queues", "pause", "default")),
-    "budget": Trouble(overspend, "budget", End("completed", ["charge a", "charge b"])),
-    "finding": Trouble(sleep_first, "--repair", DONE, cause=damage),
-    "quarantine": Trouble(sleep_first, "resume", DONE, cause=lose_owners),
-    "limit": Trouble(
-        pay_in_group,
-        "limit",
-        PAID,
-        cause=lambda env: env.client.set_limit(Limit("shop", running=0)),
-        sources=("why w",),
-    ),
-    "owed undo": Trouble(
-        pay_and_wait, "undo", End("cancelled", ["charge a", "refund a"]), cause=lambda env: env.client.terminate("w")
-    ),
-    "doubt": Trouble(charge_with(retry=None, undo=pay.undo), "--dismiss", End("failed", ["charge a"]), LOST),
+PASSES = "it passes by itself, so there is no advice to follow"
+WITHOUT_STORY = {
+    **dict.fromkeys(("satisfied", "replacement", "debounced", "runnable", "owned", "pause-over"), PASSES),
+    **dict.fromkeys(("budget-held", "rate", "slow-retry", "timer", "children"), PASSES),
+    "unknown-tail": "only a later release of Loom writes such an event, and the advice is to install that release",
+    "circle": "Loom refuses the attach that would close a circle, so no workflow can be made to show it",
+    "no-queue": "only another engine, which claims by id, starts a fenced execution without a queue",
 }
+"""The codes that have no story, each with its reason."""
 
 
-@pytest.mark.exhaustive(every=5)
-@pytest.mark.parametrize(("name", "source"), [(name, each) for name in TROUBLES for each in TROUBLES[name].sources])
-def test_the_advised_command_ends_the_trouble(name, source):
-    trouble = TROUBLES[name]
-
-    async def script(env):
-        await asyncio.sleep(10)
-        if trouble.cause:
-            await trouble.cause(env)
-        await asyncio.sleep(HOUR)
-        Bank.current.down = {}
-        lines = await list_advice(env, source)
-        await paste(env, [line for line in lines if trouble.command in line][0])  # noqa: RUF015 - in a coroutine
-        await asyncio.sleep(HOUR)
-        assert await list_needs(env) == (["failed"] if trouble.end.status == "failed" else [])
-
-    assert play(trouble.order, payment, script=script, **trouble.bank) == trouble.end
+def list_plays(*, is_main):
+    """Return the main plays, or all others. The main ones have each form with `why`, and each screen with one form."""
+    return [
+        pytest.param(name, form, screen, id=f"{name}-{form}-{screen}")
+        for name, story in STORIES.items()
+        for form in story.forms
+        for screen in story.first_screens
+        if is_main == (form == story.forms[0] or screen == story.first_screens[0])
+    ]
 
 
-@pytest.mark.exhaustive(every=3)
-@pytest.mark.parametrize("source", ["why w", "needs"])
-def test_a_cancel_is_only_advised_while_it_helps(source):
-    async def order(ctx):
-        await pay()
-        await do("ship")
+@pytest.mark.exhaustive(every=37)
+@pytest.mark.parametrize(("name", "form", "screen"), list_plays(is_main=True))
+def test_the_advice_ends_the_trouble(name, form, screen):
+    """The ledger has each wanted effect once, and `loom needs` is empty."""
+    play(name, form, screen)
 
-    async def script(env):
-        for remedy, other in (("cancel", "terminate"), ("terminate", "cancel")):
-            await asyncio.sleep(5 * MINUTE)
-            advice = " ".join((await read(env, *source.split())).out.split())
-            assert f"{other} the execution" not in advice
-            assert f"{remedy} the execution" in advice
-            await getattr(env.client, remedy)("w")
-        await env.client.dismiss("w", reason="refunded by hand")
 
-    assert play(order, script=script, down={"ship": DAY, "refund a": DAY}) == End("cancelled", ["charge a"])
+@pytest.mark.exhaustive(for_release=True)
+@pytest.mark.parametrize(("name", "form", "screen"), list_plays(is_main=False))
+def test_the_advice_ends_the_trouble_in_each_form_on_each_screen(name, form, screen):
+    """These are the remaining combinations."""
+    play(name, form, screen)
+
+
+def list_documented_needs():
+    """Return the codes in the first column of the manual's tables of needs."""
+    pages = [(ROOT / "docs" / folder / "failures.md").read_text() for folder in ("jobs", "special-cases")]
+    tables = [re.search(r"^\| need \| cause .*?\n\n", page, re.MULTILINE | re.DOTALL)[0] for page in pages]
+    cells = [
+        line.split("|")[1].partition(", with the error")[0] for table in tables for line in table.splitlines()[:-1]
+    ]
+    return {code for cell in cells for code in re.findall(r"`([a-z-]+)`", cell)}
+
+
+def test_the_manual_lists_each_need_of_the_source():
+    """The next test takes the needs from the manual, so a new need must get there first."""
+    source = "".join(file.read_text() for file in (ROOT / "shared/sdk/src/loom/kernel").rglob("*.py"))
+    made = re.findall(r'(?:Need\(\s*code=|_make_need\(|NeedyExecution.of\(head, c.Reason\(code=)"([a-z-]+)"', source)
+    found = re.findall(r'"([a-z-]+)": _find_', source)
+    of_schedules = [f"schedule-{kind}" for kind in re.findall(r'\b_trouble\("([a-z-]+)"', source)]
+
+    assert made
+    assert found
+    assert of_schedules
+    assert {*made, *found, *of_schedules} <= list_documented_needs()
+
+
+def test_each_code_has_a_story_or_a_reason():
+    """A story fails if it doesn't show the codes that it claims, so the claims can be trusted here."""
+    claimed = {code for story in STORIES.values() for code in story.codes.split()}
+    claimed |= {f"need:{code}" for code in re.findall(r'await_need\("([a-z-]+)"\)', SYSTEM_STORIES.read_text())}
+    needs = list_documented_needs()
+    known = {f"need:{code}" for code in needs} | {f"block:{code}" for code in BlockCode}
+    known |= {f"why:{code}" for code in BY_URGENCY if code not in needs}
+
+    assert {code.partition(":")[2] for code in known - claimed} == WITHOUT_STORY.keys()
+    assert {code for code in claimed if code.startswith("need:")} <= known, "the manual's tables lack a need"
 
 
 @pytest.mark.parametrize(("overlap", "is_held"), [("skip", True), ("wait", True), ("allow", False)])
 @virtually
 async def test_the_need_of_a_blocked_run_names_the_schedule_that_waits_for_it(env, overlap, is_held):
+    """Otherwise the operator wouldn't know that the block is urgent."""
+
     @loom.job(schedule=loom.Every(DAY, overlap=overlap))
     def report():
         raise KeyError("total")
@@ -193,50 +109,3 @@ async def test_the_need_of_a_blocked_run_names_the_schedule_that_waits_for_it(en
     (need,) = (await env.memory.ask(c.ListNeeds())).items
     assert need.code == "blocked"
     assert need.text.endswith("(the schedule report starts no run meanwhile)") == is_held
-
-
-@virtually
-async def test_the_advice_frees_a_held_schedule(env):
-    @loom.workflow(schedule=loom.Every(HOUR))
-    async def report(ctx):
-        await ctx.receive("figures")
-
-    env.work(report)
-    await asyncio.sleep(5 * HOUR)
-    assert await list_needs(env) == ["schedule-held"]
-
-    await paste(env, *await list_advice(env, "needs"))
-    await asyncio.sleep(HOUR)
-
-    assert await list_needs(env) == []
-    assert [head.display_status async for head in env.client.list()] == ["parked", "completed"]
-
-
-@virtually
-async def test_the_advice_ends_a_schedule_that_the_code_has_lost(env):
-    declared = list_declared([loom.workflow(schedule=loom.Every(HOUR))(sleep_first)], "default")
-    await env.memory.ask(c.DeclareSchedules(namespace="default", items=tuple(declared), running_ms=0))
-    env.work(loom.workflow(sleep_first))
-    await asyncio.sleep(2 * HOUR)
-    assert await list_needs(env) == ["schedule-undeclared"]
-
-    await paste(env, *await list_advice(env, "needs"))
-    runs = [head.execution_id async for head in env.client.list()]
-    await asyncio.sleep(DAY)
-
-    assert await list_needs(env) == []
-    assert [head.execution_id async for head in env.client.list()] == runs
-
-
-@virtually
-async def test_the_advice_completes_a_run_that_has_timed_out(env):
-    Bank({"charge a": HOUR}).open()
-    env.work(payment)
-    await env.client.start(payment.options(id="w", timeout=5 * MINUTE))
-    await asyncio.sleep(2 * HOUR)
-    assert await list_needs(env) == ["timed-out"]
-
-    await paste(env, (await list_advice(env, "needs"))[-1])
-    await env.until("w", "completed")
-
-    assert (await list_needs(env), [*Bank.current.entries.values()]) == ([], ["charge a"])

@@ -51,7 +51,11 @@ async def test_an_end_says_what_stays_owed_and_the_debt_never_expires(shell, ver
     assert "a leaves 2 owed undos and 1 step to check" in ended.err
     assert "1 execution of order has 2 owed undos" in (await shell("needs")).out
     assert "owes 2 undos: refund of pay hasn't finished (2 times)" in (await shell("why", "a", "--json")).out
-    assert list_commands(await shell("why", "a"))[-2:] == [["undo", "a"], ["undo", "a", "--dismiss", "REASON"]]
+    assert list_commands(await shell("why", "a"))[-3:] == [
+        ["undo", "a"],
+        ["debts", "a"],
+        ["undo", "a", "--step", "STEP", "--dismiss", "REASON"],
+    ]
     assert "it owes 2 undos" in (await shell("delete", "a")).err
 
 
@@ -61,7 +65,7 @@ async def test_why_advises_the_undos_of_a_blocked_run_and_not_its_failure(shell)
 
     why = await shell("why", "a")
 
-    assert list_commands(why) == [["resume", "a"], ["undo", "a"]]
+    assert list_commands(why) == [["resume", "a"], ["rerun", "a", "--result", "STEP=JSON", "--cautious"], ["undo", "a"]]
     assert "fail" not in why.out
     assert "terminate it first" in (await shell("undo", "a", "--dismiss", "paid")).err
 

@@ -292,7 +292,7 @@ MUTANTS = {
     "why reads no log": (
         queries,
         "_read_after_failure",
-        lambda *_: None,
+        lambda *_: (),
         test_why_offers_a_choice_whose_first_command_charges_again,
     ),
     "a question has a plain resume": (

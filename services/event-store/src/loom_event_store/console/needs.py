@@ -12,10 +12,22 @@ from loom.ids import ExecutionRef, Instant
 from loom.kernel import calls as c
 from loom.kernel.failures.queries import make_need
 from loom.kernel.failures.text import GATE_ADVICE, advise, format_count
+from loom.kernel.model.blocks import BlockCode
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.store.digests import chain_id
 from loom.kernel.text.commands import has_full_log, needs_verdicts
-from loom_event_store.console.buttons import ANSWER, DISMISS, PAUSE, RERUN, RESUME, SET_BUDGET, UNDO, Buttons
+from loom_event_store.console.buttons import (
+    ANSWER,
+    CHOOSE,
+    DISMISS,
+    PAUSE,
+    RERUN,
+    RESUME,
+    RESUME_SCHEDULE,
+    SET_BUDGET,
+    UNDO,
+    Buttons,
+)
 from loom_event_store.console.links import (
     APPROVALS,
     EXECUTIONS,
@@ -169,6 +181,10 @@ def _show_buttons(visit: Visit, need: c.Need) -> Node:
         return a(".button", href=_locate(need))["Review"]
     if has_full_log(need):  # a rerun would fail again
         return a(".button", href=_locate(need))["Review"]
+    if need.failure and need.failure.block == BlockCode.LOGGED_ERROR:  # a resume would block again
+        if need.count == 1:
+            return buttons.link(CHOOSE, need.namespace, id=need.oldest[0].execution_id)
+        return a(".button", href=_locate(need))["Review"]
     if need.failure and not need.failure.is_child:
         if need.code != "blocked":
             verb = RERUN
@@ -188,6 +204,10 @@ def _show_buttons(visit: Visit, need: c.Need) -> Node:
         return buttons.link(DISMISS, need.namespace, "Review", step=need.debt.name, error=need.debt.error)
     if need.pause is not None:
         return buttons.to_unpause(need.pause)
+    if need.code == "paused" and need.queue is not None:
+        return buttons.to_resume_queue(need.namespace, need.queue)
+    if need.code == "schedule-ahead":
+        return buttons.link(RESUME_SCHEDULE, need.namespace, name=need.schedule)
     if need.code == "retrying" and need.key:
         step = name_in(need.key).removeprefix("undo ")
         return buttons.link(PAUSE, need.namespace, f"Pause {step}", scope="step", name=step)

@@ -113,8 +113,8 @@ def _show_buttons(visit: Visit, shown: c.ShownSchedule) -> Node:
 def _show_notices(visit: Visit, shown: c.ShownSchedule) -> Node:
     schedule = shown.schedule
     if shown.trouble is not None:
-        remedy = show_command(prose.format_schedule_remedy(visit.commands, shown) or "")
-        return div(".notice.tone-wanted")[f"{schedule.name} {shown.trouble.text}.", remedy]
+        remedies = [show_command(line) for line in prose.list_schedule_remedies(visit.commands, shown)]
+        return div(".notice.tone-wanted")[f"{schedule.name} {shown.trouble.text}.", remedies]
     by = f" by {schedule.changed_by}" if schedule.changed_by else ""
     return schedule.paused and p(".notice.tone-wanted")[f"Paused{by}", f": {schedule.note}" if schedule.note else "."]
 

@@ -155,7 +155,7 @@ def _print(shown: c.ShownSchedule, output: Output, firings: tuple[c.Firing, ...]
     tables = (TableBlock(("next times", ""), upcoming), TableBlock(("last times", "execution", "outcome"), fates))
     document = {name: getattr(shown, name) for name in shown.__dataclass_fields__} | {"firings": firings}
     output.result(document, _list_fields(shown), *(table for table in tables if table.rows))
-    if remedy := prose.format_schedule_remedy(output.commands, shown):
+    for remedy in prose.list_schedule_remedies(output.commands, shown):
         output.hint(remedy)
 
 

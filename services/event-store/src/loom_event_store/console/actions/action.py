@@ -35,6 +35,7 @@ class Seen:
 
     `undone`: the step that the reader has chosen for a rerun. `asks`: the names that they may keep or repeat.
     `force`: the page has warned of a successor. `cautious`: the page has previewed a cautious rerun.
+    `step`: the step at which a rerun starts, whose result it replaces, or which alone is undone.
     """
 
     execution_id: ExecutionId
@@ -46,6 +47,7 @@ class Seen:
     asks: tuple[str, ...] = ()
     force: bool = False
     cautious: bool = False
+    step: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,6 +131,13 @@ class Cancel(Action):
     verb, title, done, look = buttons.CANCEL, "Cancel {}", "Requested the cancellation of {}", "primary danger"
     text = "The workflow can clean up, and then ends. If that takes too long, Loom cuts it short. You can't undo this."
     fields = (REASON,)
+
+    async def preview(self, form: Form, head: Head) -> Preview:
+        preview = await super().preview(form, head)
+        if head.display_status != "blocked":
+            return preview
+        warning = "If the workflow function itself has a bug, it will only block again, so terminate it instead."
+        return replace(preview, text=f"{self.text} {warning}")
 
     async def apply(self, form: Form, seen: Seen) -> None:
         head = await form.read_head(seen.execution_id, seen.incarnation)

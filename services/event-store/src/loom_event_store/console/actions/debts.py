@@ -45,7 +45,10 @@ async def _ask(form: Form) -> Question:
     group = (
         f"kept payments of {chosen.step}" if chosen.error == "kept" else f"doubts about {chosen.step} ({chosen.error})"
     )
-    title = f"Dismiss the debts of {id}" if id else f"Dismiss the {group}"
+    if id and chosen.step:
+        title = f"Dismiss the debt for {chosen.step} of {id}"
+    else:
+        title = f"Dismiss the debts of {id}" if id else f"Dismiss the {group}"
     if page is None:
         return Question(title=title, text="There are no such debts now.", back=_locate_back(form))
     counts = Counter(debt.execution for debt in page.items)

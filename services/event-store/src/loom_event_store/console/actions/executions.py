@@ -16,10 +16,12 @@ from loom_event_store.console.actions.action import Action, Cancel, Lift, RunNow
 from loom_event_store.console.actions.form import SEEN, Form
 from loom_event_store.console.actions.questions import Choice, Dialog, Question, pin
 from loom_event_store.console.actions.reports import Report, show_report
-from loom_event_store.console.actions.reruns import Rerun, Resume, Undo
+from loom_event_store.console.actions.reruns import ReplaceResult, Rerun, Resume, Undo
 from loom_event_store.console.forms.typed import read_value
 from loom_event_store.console.links import address_of, link_to
 from loom_servicekit.pages.parts import show_status
+
+_CHOOSE = "Choose where to start. You get a preview first."
 
 
 async def _ask(action: Action, form: Form) -> Question:
@@ -38,7 +40,7 @@ async def _ask(action: Action, form: Form) -> Question:
         return Question(title=title, text=text, back=back, shown=_show_subject(head), commands=(command,))
     if preview.choice:
         shown = _show_subject(head), preview.choice
-        return Question(title=title, text="Choose where to start. You get a preview first.", back=back, shown=shown)
+        return Question(title=title, text=preview.text or _CHOOSE, back=back, shown=shown)
     return Question(
         title=title,
         text=preview.text or action.text,
@@ -70,5 +72,5 @@ async def _act(action: Action, form: Form) -> Response:
     return form.go_to(back)
 
 
-ACTIONS = (Send(), Cancel(), Terminate(), Resume(), Rerun(), Undo(), Lift(), RunNow())
+ACTIONS = (Send(), Cancel(), Terminate(), Resume(), Rerun(), ReplaceResult(), Undo(), Lift(), RunNow())
 DIALOGS = tuple(Dialog(each.verb, partial(_ask, each), partial(_act, each)) for each in ACTIONS)

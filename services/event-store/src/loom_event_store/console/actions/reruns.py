@@ -2,31 +2,34 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from dataclasses import replace
 from urllib.parse import quote
 
 from htpy import Node, a, div, li, p, strong, ul
 
 from loom.client.reruns import preview_parts
+from loom.client.values.plain import escape_look_alikes
 from loom.errors import IllegalTransition
 from loom.ids import Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import once
 from loom.kernel.model.blocks import BlockCode
+from loom.kernel.model.command_ids import is_command_id, name_in
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import OperatorWait
 from loom.kernel.model.questions import describe_question, locate_question, read_block_code
-from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.raw_json import NULL, RawJson
 from loom.kernel.reruns import text as words
 from loom.kernel.reruns.aftermath import UNCHECKED
 from loom.kernel.reruns.undo_runs import why_risky
+from loom.kernel.text.commands import locate_restart
 from loom.kernel.text.events import why_blocked
 from loom_event_store.console import buttons
 from loom_event_store.console.actions.action import Action, Preview, Seen, address_run
 from loom_event_store.console.actions.form import Form
 from loom_event_store.console.actions.once import add_verdict, format_verdict, preview_verdict
-from loom_event_store.console.actions.questions import show_rows
+from loom_event_store.console.actions.questions import READABLE, show_rows
 from loom_event_store.console.forms.fields import Field
 from loom_event_store.console.forms.typed import locate_value, read_value
 from loom_servicekit.pages.parts import show_status
@@ -34,12 +37,15 @@ from loom_servicekit.pages.parts import show_status
 AFTER, UNDONE = "after", "undone"
 """In the address: the steps after the failure for which the reader has chosen, and the step that these have undone."""
 
+STEP = "step"  # in the address: the step whose result is replaced, or which alone is undone
+
 STARTS_MAX = 10  # the last names before the failure are offered
 KEEP, REPEAT = RawJson.of("keep"), RawJson.of("repeat")
 DEPLOYED = RawJson.of("try the deployed code")  # a resume without an answer
 
 _IF_FURTHER = "Choose repeat if the step is further work. Otherwise first deploy code that calls the old step there."
 _ANSWERS = "With keep, the new run takes the old result or key. With repeat, it does the work a second time."
+_RESULT = Field(name="result", label="Result", kind="json", is_required=True, hint=READABLE)
 _TONES = {"twice": "bad", "asks": "wanted", "again": "again", "behind": "stopped", "kept": "good"}
 
 
@@ -56,7 +62,9 @@ class Resume(Action):
         if step := once.locate_unsettled(head.waits):
             return preview_verdict(seen, step, why_blocked(head.waits))
         if (name := locate_question(head.waits)) is None:
-            return Preview(seen, (why_blocked(head.waits),), p(".notice.tone-wanted")[why_blocked(head.waits)])
+            why = why_blocked(head.waits)
+            doubt = "it needs a rerun" if read_block_code(head.waits) == BlockCode.LOGGED_ERROR else None
+            return Preview(seen, (why,), p(".notice.tone-wanted")[why], doubt)
         reason = f"The {describe_question(head.waits)}."
         text = "The execution goes on when you have answered. Your answer counts for all calls with this name."
         question = _make_question(name, is_required=True)
@@ -110,6 +118,10 @@ class Rerun(Action):
         if after and form.query.get(UNDONE):
             seen = replace(seen, undone=(form.query[UNDONE],))
             result, preview = await _try_rerun(form, seen)
+        elif after and (step := _locate_reaction(head)):
+            # A rerun from the end would keep that step, and the fixed code wouldn't match the log.
+            seen = replace(seen, step=step)
+            result, preview = await _try_rerun(form, seen)
         if preview.parts:
             preview = await preview_parts(form, _make_rerun(form, seen), preview)
         of_parts = {words.name_effect(each) for each in preview.asks if each.child}
@@ -129,12 +141,47 @@ class Rerun(Action):
 
     def format_command(self, form: Form, seen: Seen) -> str:
         keep, repeat = _read_answers(form, seen)
-        return form.commands.format(
-            "rerun", seen.execution_id, undone=seen.undone, keep=keep, repeat=repeat, cautious=seen.cautious, yes=True
-        )
+        options = {"from": seen.step, "undone": seen.undone, "keep": keep, "repeat": repeat}
+        return form.commands.format("rerun", seen.execution_id, **options, cautious=seen.cautious, yes=True)
 
     def format_other_command(self, form: Form, execution_id: str) -> str:
         return form.commands.format("rerun", execution_id, **{"from": "STEP"})
+
+
+class ReplaceResult(Action):
+    verb, title, done = buttons.REPLACE, "Replace a result of {}", "Reran {}"
+    text = "A new run gets your result instead of the recorded one. The step itself doesn't run again."
+
+    @property
+    def confirmation(self) -> str:
+        return "Rerun it"
+
+    async def preview(self, form: Form, head: Head) -> Preview:
+        await form.visit.read_gates()
+        seen = Seen(
+            execution_id=head.execution_id, incarnation=head.incarnation, cautious=form.visit.commands.is_cautious
+        )
+        step = form.query.get(STEP)
+        if not step:
+            _, preview = await _try_rerun(form, seen)
+            text = "Choose the step that recorded a wrong result. You get a preview first."
+            return Preview(seen, doubt="it needs a result of its own", choice=_show_steps(form, preview), text=text)
+        seen = replace(seen, step=step)
+        result, preview = await _try_call(form, self._make_call(form, seen, NULL))  # no value changes the preview
+        details = _show_summary(preview), _show_effects(preview)
+        seen = replace(seen, seq=result.last_seq, cut=result.cut)
+        return Preview(seen, details=details, doubt="it needs a result of its own", fields=(_RESULT,))
+
+    async def apply(self, form: Form, seen: Seen) -> None:
+        await form.ask(self._make_call(form, seen, escape_look_alikes(read_value(_RESULT, form.data) or NULL)))
+
+    def format_command(self, form: Form, seen: Seen) -> str:
+        result = f"{seen.step}={locate_value(_RESULT, form.data) or 'JSON'}"
+        return form.commands.format("rerun", seen.execution_id, result=result, cautious=seen.cautious, yes=True)
+
+    def _make_call(self, form: Form, seen: Seen, result: RawJson) -> c.Rerun:
+        results = (c.NewResult(step=seen.step or "", payload=result),)
+        return replace(_make_rerun(form, seen), start_at=None, results=results)
 
 
 class Undo(Action):
@@ -145,16 +192,17 @@ class Undo(Action):
     async def preview(self, form: Form, head: Head) -> Preview:
         risk = why_risky(head)
         seen = Seen(execution_id=head.execution_id, incarnation=head.incarnation, force=risk is not None)
-        result, preview = await _try_rerun(form, seen, undo=True)
+        seen = replace(seen, step=form.query.get(STEP) or None)
+        result, preview = await _try_call(form, _make_undo(form, seen))
         details = _show_summary(preview), _show_effects(preview)
         cells, warnings = (words.format_names(preview.undos),), _list_warnings(preview)
         return Preview(replace(seen, seq=result.last_seq), cells, details, risk, warnings=warnings)
 
     async def apply(self, form: Form, seen: Seen) -> None:
-        await form.ask(replace(_make_rerun(form, seen), undo=True, force=seen.force))
+        await form.ask(replace(_make_undo(form, seen), force=seen.force))
 
     def format_command(self, form: Form, seen: Seen) -> str:
-        return form.commands.format("undo", seen.execution_id, force=seen.force, yes=True)
+        return form.commands.format("undo", seen.execution_id, step=seen.step, force=seen.force, yes=True)
 
 
 def _has_chosen(form: Form, after: str) -> bool:
@@ -162,14 +210,27 @@ def _has_chosen(form: Form, after: str) -> bool:
     return form.query.get(AFTER) == after
 
 
+def _locate_reaction(head: Head) -> str | None:
+    """Return the id of the step at which the rerun must start, because a clause ran it after a bug."""
+    step = locate_restart(head) if read_block_code(head.waits) == BlockCode.LOGGED_ERROR else None
+    return step if step and is_command_id(step) else None
+
+
 def _make_rerun(form: Form, seen: Seen) -> c.Rerun:
-    return c.Rerun(
-        **address_run(form, seen), last_seq=seen.seq, cut=seen.cut, undone=seen.undone, cautious=seen.cautious
-    )
+    call = c.Rerun(**address_run(form, seen), last_seq=seen.seq, cut=seen.cut, cautious=seen.cautious)
+    return replace(call, start_at=seen.step, undone=seen.undone)
 
 
-async def _try_rerun(form: Form, seen: Seen, *, undo: bool = False) -> tuple[c.RerunResult, c.RerunPreview]:
-    result = await form.ask(replace(_make_rerun(form, seen), undo=undo, dry_run=True, batch_id=None))
+def _make_undo(form: Form, seen: Seen) -> c.Rerun:
+    return c.Rerun(**address_run(form, seen), last_seq=seen.seq, undo=True, steps=(seen.step,) if seen.step else ())
+
+
+async def _try_rerun(form: Form, seen: Seen) -> tuple[c.RerunResult, c.RerunPreview]:
+    return await _try_call(form, _make_rerun(form, seen))
+
+
+async def _try_call(form: Form, call: c.Rerun) -> tuple[c.RerunResult, c.RerunPreview]:
+    result = await form.ask(replace(call, dry_run=True, batch_id=None))
     assert result.preview is not None, "a dry run has a preview"
     return result, result.preview
 
@@ -234,7 +295,7 @@ def _list_starts(form: Form, head: Head, preview: c.RerunPreview) -> Iterator[tu
     address = buttons.RERUN.address_in(form.namespace, **query | {UNDONE: None})
     where = "the cancel request" if head.status is Status.CANCELLED else "the failure"
     yield f"Start at {where}", address, f"Nothing. The new run keeps all results before {where}."
-    for name in _list_undoable(preview.kept) if any(each.child is None for each in preview.after_failure) else ():
+    for name in _list_undoable(preview) if any(each.child is None for each in preview.after_failure) else ():
         address = buttons.RERUN.address_in(form.namespace, **query | {UNDONE: name})
         yield (
             f"Start at {name}",
@@ -247,6 +308,22 @@ def _list_starts(form: Form, head: Head, preview: c.RerunPreview) -> Iterator[tu
         yield "Choose for a child first", address, f"A step of {child}. Rerun that child, and then come back."
 
 
-def _list_undoable(kept: Iterable[c.PastEffect]) -> list[str]:
-    done = (each for each in kept if each.type in ("step", "child", "send") and each.status == "completed")
+def _show_steps(form: Form, preview: c.RerunPreview) -> Node:
+    """Return links to the previews for the last steps that have a result."""
+    steps = [each for each in preview.kept if each.type == "step" and each.status == "completed"]
+    if not steps:
+        return p["No step has recorded a result."]
+    items = []
+    for step in steps[-STARTS_MAX:]:
+        address = buttons.REPLACE.address_in(form.namespace, **{**form.query, STEP: step.id})
+        items.append(li[a(".button", href=address)[name_in(step.id)], p[step.label or step.id]])
+    return div(".starts")[ul[items]]
+
+
+def _list_undoable(preview: c.RerunPreview) -> list[str]:
+    """Return the names of the last work before the failure, which the work after it may have reversed."""
+    later = {each.id for each in preview.after_failure if each.child is None}
+    # If an earlier step was undone by its own undo, the new run starts there, and the payment lies behind that point.
+    earlier = (each for each in (*preview.kept, *preview.behind) if each.id not in later and not each.is_undone)
+    done = (each for each in earlier if each.type in ("step", "child", "send") and each.status == "completed")
     return list(dict.fromkeys(map(words.name_effect, done)))[-STARTS_MAX:]

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import partial
 
 from htpy import Node, code, p, td, tr
 
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
-from loom_event_store.console.buttons import DISMISS, Buttons
+from loom.kernel.reruns.undo_runs import why_not_undoable
+from loom_event_store.console.buttons import DISMISS, UNDO, Buttons, show_row
 from loom_event_store.console.links import link_to
 from loom_event_store.console.visit import Visit
 from loom_servicekit.pages.parts import show_card, show_table
@@ -23,8 +25,22 @@ async def read_debts(visit: Visit, head: Head) -> Node:
     listed = await visit.store.ask(c.ListDebts(namespace=head.namespace, execution_id=head.execution_id))
     if not listed.items:
         return None
-    button = Buttons(visit.request).link(DISMISS, head.namespace, id=head.execution_id)
-    return show_card("Debts", show_debts(listed.items, SHOWN_MAX, is_group=False), actions=button, id="debts")
+    buttons, is_alone = Buttons(visit.request), len(listed.items) == 1
+    table = show_debts(listed.items, SHOWN_MAX, is_group=False, act=partial(_show_buttons, buttons, head, is_alone))
+    button = buttons.link(DISMISS, head.namespace, "" if is_alone else "Dismiss all", id=head.execution_id)
+    return show_card("Debts", table, actions=button, id="debts")
+
+
+def _show_buttons(buttons: Buttons, head: Head, is_alone: bool, debt: c.Debt) -> Node:
+    """Return the buttons for one debt. An operator who has settled one must not have to dismiss the others with it."""
+    address = {"id": head.execution_id, "step": debt.step}
+    # "Run the undos" leaves kept payments and doubts alone.
+    must_be_named = debt.error is not None and debt.undo is not None
+    can_undo = must_be_named and why_not_undoable(head, has_names=True) is None
+    return show_row(
+        buttons.link(UNDO, head.namespace, f"Undo {debt.name}", **address) if can_undo else None,
+        None if is_alone else buttons.link(DISMISS, head.namespace, f"Dismiss {debt.name}", **address),
+    )
 
 
 def _show_step(debt: c.Debt) -> Node:
@@ -32,10 +48,19 @@ def _show_step(debt: c.Debt) -> Node:
     return [debt.label and f"{debt.name}: {debt.label} ", code[debt.step]]
 
 
-def show_debts(debts: Sequence[c.Debt], limit: int, *, is_group: bool) -> Node:
-    """Return a table of the first debts. Those of a group have the same text, but differ in their execution."""
+def show_debts(
+    debts: Sequence[c.Debt], limit: int, *, is_group: bool, act: Callable[[c.Debt], Node] | None = None
+) -> Node:
+    """Return a table of the first debts. Those of a group have the same text, but differ in their execution.
+
+    `act` returns the buttons for a debt.
+    """
     rows = (
-        tr[td[link_to(each.execution) if is_group else each.text], td[_show_step(each)], td[code[each.key]]]
+        tr[
+            td[link_to(each.execution) if is_group else each.text, act and act(each)],
+            td[_show_step(each)],
+            td[code[each.key]],
+        ]
         for each in debts[:limit]
     )
     return (

@@ -13,6 +13,7 @@ from loom.clock import SystemClock
 from loom.errors import LoomError, StoreUnavailable
 from loom.kernel.text.commands import Commands
 from loom.stores.event_store import EventStore
+from loom.stores.urls import is_database
 from loom.variables import drop_login
 from loom_cli.exits import Exit
 from loom_cli.frame.advice import CHECK_URL, is_server_absent
@@ -47,10 +48,12 @@ async def _doctor(args: Namespace, session: Session) -> Exit:
             store, commands = server.store, session.output.commands
             if isinstance(store, HttpEventStore):
                 async with HttpEventStore(args.url, own_shard=True) as own:
-                    findings = await _check_server(store, own, settings, commands)
+                    findings = await _check_server(store, own, settings, commands, is_library=False)
                 findings += [*await check_proxy(args.url), await check_archive(store)]
             else:
-                findings = await _check_server(store, store, settings, commands)
+                findings = await _check_server(
+                    store, store, settings, commands, is_library=_is_library(settings, args.url)
+                )
     except StoreUnavailable as error:
         is_reached = False
         start = f"start it, or pass --url if it is not at {drop_login(args.url)}"
@@ -66,15 +69,19 @@ async def _doctor(args: Namespace, session: Session) -> Exit:
 
 
 async def _check_server(
-    store: EventStore, own: EventStore, settings: DoctorSettings, commands: Commands
+    store: EventStore, own: EventStore, settings: DoctorSettings, commands: Commands, *, is_library: bool
 ) -> list[Finding]:
     """Check the services and the epoch of the `own` shard, and the workers and the audit of all."""
     from loom_cli.commands.doctor.checks.audit import check_audit
     from loom_cli.commands.doctor.checks.findings import wrong
-    from loom_cli.commands.doctor.checks.store import check_store
-    from loom_cli.commands.doctor.checks.workers import check_workers
+    from loom_cli.commands.doctor.checks.store import check_services, check_store, has_live_services
+    from loom_cli.commands.doctor.checks.workers import check_workers, report_no_worker
 
-    findings = await check_store(own, settings, SystemClock(), commands)
+    findings = await check_store(own, SystemClock(), commands)
+    if is_library and not await has_live_services(own, SystemClock()):
+        # One worker would end the findings about each service and each of its jobs, so don't advise starting those.
+        return [*findings, report_no_worker(commands), await check_audit(store, commands)]
+    findings += await check_services(own, settings, SystemClock())
     try:
         return [*findings, *await check_workers(store, commands), await check_audit(store, commands)]
     except StoreUnavailable as error:
@@ -83,9 +90,13 @@ async def _check_server(
         raise
 
 
+def _is_library(settings: DoctorSettings, url: str) -> bool:
+    """Jobs and the library have no separate services, so nobody has set LOOM_DB_URL."""
+    return settings.db_url is None and is_database(url)
+
+
 async def _check_dependencies(settings: DoctorSettings, url: str) -> list[Finding]:
     """Check the database, the brokers, the keys and the trace collector, which this command reaches directly."""
-    from loom.stores.urls import is_database
     from loom_cli.commands.doctor.checks.access import check_access
     from loom_cli.commands.doctor.checks.brokers import check_brokers
     from loom_cli.commands.doctor.checks.database import check_database, check_embedded_database
@@ -93,8 +104,7 @@ async def _check_dependencies(settings: DoctorSettings, url: str) -> list[Findin
     from loom_cli.commands.doctor.checks.retention import check_retention
     from loom_cli.commands.doctor.checks.shards import check_shards
 
-    if settings.db_url is None and is_database(url):
-        # Jobs and the library have no services, so nobody has set LOOM_DB_URL.
+    if _is_library(settings, url):
         findings = await check_embedded_database(url)
     else:
         findings = await check_database(settings)
@@ -122,7 +132,8 @@ nothing. Each check is `ok`, `warning`, `wrong` or `not checked`. With shards, c
   keys of the tables, the oldest open snapshot, the connection pooler, and the rights, isolation level and other
   settings of the services' role. Also whether another shard claims one of this database's namespaces.
 - Otherwise, with a Postgres URL in `LOOM_URL`: the oldest open snapshot, and the settings for durability. These are
-  `fsync`, `full_page_writes` and `synchronous_commit`.
+  `fsync`, `full_page_writes` and `synchronous_commit`. If no worker is running on that database, one check says so,
+  instead of one for each service.
 - With `LOOM_KAFKA_BOOTSTRAP`: the Kafka topics.
 - With `OTEL_EXPORTER_OTLP_ENDPOINT`: whether the trace collector accepts an export.
 - With `LOOM_ACCESS_KEYS` or `LOOM_ACCESS_JWKS`: whether these sources can be read and have usable keys.

@@ -126,6 +126,8 @@ class Reason:
     """The number of workers that ask for quarantined executions like this one."""
     after: str | None = None
     """The steps that a failed or cancelled run began after the failure or the cancel request."""
+    after_in: tuple[ExecutionId, ...] = ()
+    """The executions that began the steps in `after`: the run itself, and its failed descendants, parents first."""
     chosen: str | None = None
     """The version without workers to which a rollout gives starts, as `name@version`."""
     pause: Pause | None = None

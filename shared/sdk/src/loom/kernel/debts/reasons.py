@@ -44,8 +44,22 @@ def list_debt_commands(commands: Commands, head: Head) -> Iterator[str]:
     """Yield the commands that settle the execution's debts."""
     if why_not_undoable(head) is None:
         yield commands.format("undo", head.execution_id)
-    if head.undos_left or head.doubts or (head.debts and head.debts.kept):
+    if has_several_debts(head):
+        # Without a step, the command would dismiss all debts, at once and for good.
+        yield commands.format("debts", head.execution_id)
+        yield commands.format("undo", head.execution_id, step="STEP", dismiss="REASON")
+    elif _count_listed(head):
         yield commands.format("undo", head.execution_id, dismiss="REASON")
+
+
+def has_several_debts(head: Head) -> bool:
+    """Return whether the execution has a listed debt, and another that is listed or soon will be."""
+    listed = _count_listed(head)
+    return head.debts is not None and listed > 0 and listed + head.debts.given_up > 1
+
+
+def _count_listed(head: Head) -> int:
+    return head.undos_left + head.doubts + (head.debts.kept if head.debts else 0)
 
 
 def _explain_open(view: View, head: Head) -> Iterator[Reason]:

@@ -29,7 +29,6 @@ from loom.kernel.model.records import Meta
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.reruns.aftermath import Aftermath
-from loom.kernel.reruns.text import format_names
 from loom.kernel.rules.awaited import read_all_awaited
 from loom.kernel.rules.cancel_deadlines import cancel_ends_at
 from loom.kernel.rules.deadlocks import locate_way
@@ -63,7 +62,8 @@ def read_why(view: OriginView, call: c.ReadWhy, limits: Limits) -> c.Why:
     causes = tuple(_follow(view, first, limits, now))
     way, reason = locate_culprit(causes)
     *parents, last = (cause.head for cause in way)
-    advice = format_next(replace(last, cancel_deadline=cancel_ends_at(view, last, now)), reason, now, parents)
+    last = replace(last, cancel_deadline=cancel_ends_at(view, last, now))
+    advice = format_next(last, reason, now, parents, way[-1].reasons)
     return c.Why(
         now=now,
         head=first.head,
@@ -104,7 +104,7 @@ def _cause(
     now: Instant,
     limits: Limits,
     events: tuple[Event, ...] = (),
-    after_failure: str | None = None,
+    after_failure: tuple[c.PastEffect, ...] = (),
 ) -> c.Cause:
     """Explain one execution. Only with its last `events`, also mention its maps and the messages that it has missed."""
     is_root = depth == 0
@@ -190,13 +190,14 @@ def _read_error(view: OriginView, head: Head) -> str | None:
     return shorten(": ".join(filter(None, (" › ".join(origin.through), format_origin(origin)))), ERROR_CHARS)
 
 
-def _read_after_failure(view: OriginView, head: Head) -> str | None:
-    """Name the steps that a rerun wouldn't undo. Only its preview looks at long logs and at many children."""
+def _read_after_failure(view: OriginView, head: Head) -> tuple[c.PastEffect, ...]:
+    """Return the steps that a rerun wouldn't undo. Only its preview looks at long logs and at many children."""
     if head.status not in (Status.FAILED, Status.CANCELLED) or not head.is_rerunnable:
-        return None
+        return ()
     aftermath = Aftermath(CHILDREN_SHOWN, AFTERMATH_BYTES).read(view, [head])
     effects = aftermath.list_effects([head.execution_id], own=head.execution_id)
-    return format_names(effect for effect in effects if not effect.is_undone) or None
+    # An undo that hasn't ended is a debt, which has advice of its own.
+    return tuple(effect for effect in effects if not effect.is_undone and not effect.name.startswith("undo "))
 
 
 def _read_end(view: OriginView, head: Head) -> str | None:

@@ -9,42 +9,36 @@ from itertools import pairwise
 from loom.ids import Instant
 from loom.kernel.calls import SUSPECT, Cause, Reason
 from loom.kernel.debts.reasons import CODES as OF_DEBTS
+from loom.kernel.debts.reasons import has_several_debts
 from loom.kernel.explain import clock_jumps
+from loom.kernel.explain.blocks import advise_on_block
 from loom.kernel.explain.rollouts import advise_on_choice
-from loom.kernel.model.blocks import BlockCode
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.progress import lacks_progress
-from loom.kernel.model.questions import is_about_key, read_block_code
 from loom.kernel.model.routed_steps import WORKFLOW_PREFIX, name_job, read_route
 from loom.kernel.model.tallies import Tally, count_unsettled
 from loom.kernel.model.times import LAST
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.rates import misfit_of
 from loom.kernel.text.budgets import is_spent
-from loom.kernel.text.commands import has_full_log, needs_new_code, needs_newer_workers
+from loom.kernel.text.commands import has_full_log, list_reacting_children
 from loom.kernel.text.debts import format_number
 from loom.kernel.text.flow_control import format_full
 from loom.kernel.text.missed_messages import format_message, format_never_read, format_unanswered
 from loom.kernel.text.pauses import HELD_ADVICE, format_pause_reason
-from loom.kernel.text.tallies import NEW_WORK_ADVICE, RERUN_ADVICE, format_causes, format_failed, format_tally
+from loom.kernel.text.tallies import RERUN_ADVICE, format_causes, format_failed, format_tally
 from loom.kernel.text.times import show_duration, show_second
 
 MESSAGES_SHOWN = 20
-FOR_VERDICT = "Check whether the step has had its effect. Then pass its result, fail the step, or repeat the step."
 AFTER_RETURN = (
     "The workflow hasn't awaited the step. If the step never ends by itself, call cancel() on its future before the "
     "workflow returns, and deploy that change. A sync step must also return once loom.this_step().ending is set."
 )
 IF_REVERSED = "If this work has reversed a step, name that step as undone."
-AFTER_MISMATCH = (
-    "The code doesn't fit the event log, so a resume alone blocks again. Put the change under ctx.patched, with "
-    "ran= if the new code has already run, or move what varies into a step. Check the fix with `loom replay`, deploy, "
-    "and then resume."
-)
-AFTER_NEW_PARAMETER = (
-    "If the caller is newer than the workers, finish the deploy of the workers, and then resume the blocked "
-    "executions. If a deploy has removed the parameter, restore the parameter first."
+IF_CHILD_REVERSED = (
+    "If this work has reversed a step of a child, first rerun that child and name the step as undone, or the step "
+    "won't run again."
 )
 WITHOUT_PROGRESS = (
     "A step may kill or block its worker, for example with a leak or a blocking call. Read the workers' logs, and "
@@ -61,7 +55,9 @@ FOR_BUSY_PROCESSES = (
 )
 _WITH_PROCESS = "With `process=True`, a step's crash only fails its attempt."
 BEFORE_FULL_LOG = (
-    "An execution fails when its event log is full. Deploy code that calls ctx.continue_as_new, under ctx.patched."
+    "An execution fails when its event log is full. Deploy code that calls ctx.continue_as_new, under a patch with a "
+    'new name in each round of the loop: `if ctx.patched(f"renew-{round}"):`. A single name would stay false for '
+    "the whole run, because the earlier rounds ran without it."
 )
 AFTER_FULL_LOG = (
     "A rerun copies the full event log, and fails again unless you raise LOOM_LIMITS_LOG_EVENTS. Otherwise start a "
@@ -328,14 +324,16 @@ def _format_end(status: str) -> str:
             return status
 
 
-def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head] = ()) -> str:
+def format_next(
+    head: Head, reason: Reason, now: Instant, parents: Sequence[Head] = (), reasons: Sequence[Reason] = ()
+) -> str:
     """Describe how the execution continues, or what you have to do. Empty if nothing is left to do.
 
-    `parents`: those that wait for it. Their timers and timeouts may end its wait.
+    `parents`: those that wait for it. Their timers and timeouts may end its wait. `reasons`: all of its own.
     """
     match reason.code:
         case "blocked":
-            return _advise_on_block(head, reason)
+            return advise_on_block(head, reason, reasons)
         case "message":
             return _advise_on_message(head, reason, now, parents)
         case "approval" if reason.until is not None:
@@ -360,24 +358,20 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
         case "finding":
             return "Repair the execution from its event log. Until then, the execution isn't deleted."
         case "failed" | "cancelled" if reason.key:
-            return (
-                f"The parent {reason.key} no longer waits for this child, and may have done the work in another way. "
-                "Look at the parent, and rerun only the parent."
-            )
+            return _advise_on_left_child(reason)
         case "failed" if has_full_log(reason):
             return AFTER_FULL_LOG
         case "failed" if head.is_rerunnable and reason.after:
-            return (
-                f"The workflow ran {reason.after} after its failure. {IF_REVERSED} "
-                "Otherwise rerun from the failure. Both commands show a preview first."
-            )
+            return f"The workflow ran {reason.after} after its failure. {_advise_on_reversal(head, reason)}"
         case "failed" if head.is_rerunnable:
             return "You can rerun the execution from the failure. The command shows a preview first."
         case "failed" if head.successor is not None and head.queue is not None:
             return f"A later run has the id {chain_id(head.ref)}. To finish the failed run, fork it under a new id."
+        case "cancelled" if head.has_timed_out and head.is_rerunnable and reason.after:
+            ran = f"The workflow then ran {reason.after}."
+            return f"The execution has timed out. {ran} {_advise_on_reversal(head, reason)}"
         case "cancelled" if head.has_timed_out and head.is_rerunnable:
-            ran = f" The workflow then ran {reason.after}. {IF_REVERSED}"
-            return f"The execution has timed out.{ran if reason.after else ''} You can rerun it, after a preview."
+            return "The execution has timed out. You can rerun it, after a preview."
         case "retrying":
             wakes = (
                 f" The execution wakes in {show_duration(head.wake_at - now)}."
@@ -430,6 +424,24 @@ def format_next(head: Head, reason: Reason, now: Instant, parents: Sequence[Head
     return _NEXT.get(reason.code, "")
 
 
+def _advise_on_reversal(head: Head, reason: Reason) -> str:
+    """Return how to rerun an execution that began steps after its failure, itself or in its children."""
+    if not list_reacting_children(head, reason):
+        return f"{IF_REVERSED} Otherwise rerun from the failure. Both commands show a preview first."
+    advice = f"{IF_CHILD_REVERSED} Then rerun {head.execution_id}, and keep such a child if the new run asks."
+    if head.execution_id in reason.after_in:
+        advice += f" If {head.execution_id} has reversed a step of its own, name that step as undone too."
+    return f"{advice} Each command shows a preview first."
+
+
+def _advise_on_left_child(reason: Reason) -> str:
+    left = f"The parent {reason.key} no longer waits for this child, and may have done the work in another way."
+    if reason.after:
+        # The parent's rerun would continue this child with a payment that the child has refunded.
+        return f"{left} Look at the parent first. It also shows what to do if {reason.after} has reversed a step."
+    return f"{left} Look at the parent, and rerun only the parent."
+
+
 def _advise_on_full_workers(reason: Reason) -> str:
     if reason.detail:
         return FOR_BUSY_PROCESSES
@@ -466,55 +478,27 @@ def _advise_on_message(head: Head, reason: Reason, now: Instant, parents: Sequen
 def advise_on_retries(step: str | None, *, is_cancelled: bool = False) -> str:
     """Return what to do about a step that keeps failing. A cancel stops no undo, and a second cancel stops nothing."""
     if name_in(step or "").startswith("undo "):
-        return "Remove the cause, because no cancel stops an undo. To settle the debt by hand, terminate the execution."
+        return (
+            "Remove the cause, because cancelling doesn't stop an undo. If you do the undo's work by hand, give the "
+            "undo a result with `loom resume --result` at once, or its next attempt will do the work again. The other "
+            "undos then run. If `loom why` doesn't print that command, pause the execution first, and lift the pause "
+            "after you have given the result."
+        )
     remedy = ". The execution is already cancelled" if is_cancelled else ", or cancel the execution"
     return f"Each attempt may repeat the step's effect. Remove the cause{remedy}."
 
 
-def _advise_on_block(head: Head, reason: Reason) -> str:
-    if reason.unsettled:
-        return FOR_VERDICT
-    if reason.key:
-        return _advise_on_question(head, reason)
-    if needs_new_code(reason):
-        return AFTER_MISMATCH + (" To give the execution up instead, run its undos." if head.undos_ahead else "")
-    if needs_newer_workers(reason):
-        return AFTER_NEW_PARAMETER
-    if head.undos_ahead:
-        return "Remove the cause and resume the execution. To give up instead, run its undos, after a preview."
-    if head.cancel_seq is not None:
-        return "The execution was cancelled, but can't clean up while blocked. Resume, fail or terminate it."
-    return "The execution stays blocked until you resume, cancel, fail or terminate it."
-
-
-def _advise_on_question(head: Head, reason: Reason) -> str:
-    code = read_block_code(head.waits)
-    if code == BlockCode.NEW_WORK:
-        return NEW_WORK_ADVICE
-    if code == BlockCode.REPLACEMENT:
-        return (
-            f"If {reason.key} is further work, resume with --repeat. If {reason.key} replaces the old step, deploy "
-            "code that calls the old step there, and resume without an answer."
-        )
-    if code == BlockCode.SETTLED_OUTCOME:
-        return (
-            f"An answer counts for all calls of {reason.key}. Keep the calls if all still stand, and repeat the calls "
-            "if all were reversed. Otherwise rerun with --undone for the id of each reversed call."
-        )
-    if is_about_key(head.waits):
-        return (
-            f"Keep the old idempotency key of {reason.key} if its effect may still stand. "
-            "With a new key, the effect happens again."
-        )
-    return f"Keep the old result of {reason.key} if it is still right. Otherwise repeat the work."
-
-
 def advise_on_debts(cause: Cause) -> Iterator[str]:
     """Yield what to do about the execution's listed debts."""
-    if cause.head.undos_left:
-        when = "" if cause.head.ended else " when the execution has ended"
+    head = cause.head
+    if head.debts and head.debts.stranded:
+        yield "If the deployed code can't run an undo, first deploy code that matches the event log and has that undo."
+    if head.undos_left:
+        when = "" if head.ended else " when the execution has ended"
         yield f"Run the owed undos{when}, or settle them by hand and dismiss them."
     yield from (reason.detail or "" for reason in cause.reasons if reason.code in ("doubt", "kept"))
+    if has_several_debts(head):
+        yield "Dismiss each debt separately, with --step. Without it, you would dismiss the other debts too, for good."
 
 
 def format_why(way: Sequence[Cause], reason: Reason, tally: Tally | None = None) -> str:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from difflib import get_close_matches
 
 from loom.ids import ExecutionId, Instant, WorkflowKey
-from loom.kernel.calls import Cause, Reason, Why
+from loom.kernel.calls import Cause, PastEffect, Reason, Why
 from loom.kernel.explain.clock_jumps import explain_ahead
 from loom.kernel.explain.text import format_reason
 from loom.kernel.model.approvals import DECISION, Approval, format_deciders
@@ -30,6 +30,7 @@ from loom.kernel.model.pins import AUDIT_OWNER
 from loom.kernel.model.progress import lacks_progress
 from loom.kernel.model.questions import describe_question, locate_question
 from loom.kernel.model.store_limits import Limits, filling_of
+from loom.kernel.reruns.text import format_names
 from loom.kernel.store.flow_control import Waiter
 from loom.kernel.store.rates import PLACE, list_rate_delays, rate_of
 from loom.kernel.text.events import format_block
@@ -131,7 +132,7 @@ class Diagnostics:
     blocked_steps: tuple[Reason, ...] = ()
     steps: tuple[Reason, ...] = ()  # hung threads, a failed attempt and last reports
     error: str | None = None  # with which it has failed, or the cause of its cancellation
-    after_failure: str | None = None  # the names of the steps that it began afterwards
+    after_failure: tuple[PastEffect, ...] = ()  # the steps that it or its children began afterwards
     limited: Reason | None = None  # the pause or the limit that holds it
     replacement: Head | None = None  # the run that waits for its end
     is_debounced: bool = False
@@ -153,8 +154,13 @@ def _why(head: Head, diagnostics: Diagnostics) -> Iterator[Reason]:
         case Status.DELETED:
             yield Reason(code="deleted", since=head.status_at, detail=head.final_status)
         case ended:
+            later = diagnostics.after_failure
             yield Reason(
-                code=str(ended), since=head.ended_at, detail=diagnostics.error, after=diagnostics.after_failure
+                code=str(ended),
+                since=head.ended_at,
+                detail=diagnostics.error,
+                after=format_names(later) or None,
+                after_in=tuple(dict.fromkeys(effect.child or head.execution_id for effect in later)),
             )
     yield from diagnostics.budgets
     yield from diagnostics.pauses

@@ -7,16 +7,14 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from loom.ids import Instant
 from loom.kernel.calls import FailureGroup, Need, Origin, PendingGate, QueueState, Reason
+from loom.kernel.explain.blocks import advise_on_blocks
 from loom.kernel.explain.origins import format_origin
 from loom.kernel.explain.rollouts import advise_on_choice
 from loom.kernel.explain.text import (
     AFTER_FULL_LOG,
     AFTER_INTERRUPTIONS,
-    AFTER_MISMATCH,
-    AFTER_NEW_PARAMETER,
     AFTER_RETURN,
     BEFORE_FULL_LOG,
-    FOR_VERDICT,
     WITHOUT_PROGRESS,
     advise_on_retries,
     format_outdated,
@@ -25,7 +23,7 @@ from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.rates import PLACE, misfit_of
-from loom.kernel.text.commands import has_full_log, needs_new_code, needs_newer_workers, needs_verdicts
+from loom.kernel.text.commands import has_full_log
 from loom.kernel.text.debts import advise_on
 from loom.kernel.text.pauses import OLD_WORKERS_ADVICE, format_held
 from loom.kernel.text.tallies import RERUN_ADVICE
@@ -46,7 +44,23 @@ _IN_PROGRESS = {
     "listening": "listening for a message",
     "parent": "waiting for children",
 }
+_BEFORE_RERUN = (
+    "If an `except` or `finally` clause reversed a step, as a refund reverses a charge, a plain rerun won't repeat "
+    "that step unless you name it with --undone. `loom why` shows whether anything ran after the failure, also in a "
+    "child, and prints the right commands."
+)
 _ADVICE = {
+    "failed": _BEFORE_RERUN,
+    "timed-out": _BEFORE_RERUN,
+    "undo-owed": (
+        "Run the undos. If you did an undo's work by hand, dismiss that debt first, or the work will happen twice. "
+        "If an undo stays owed, deploy code that matches the event log, and run the undos again."
+    ),
+    "schedule-faulty": "Set the schedule again with `loom schedule set`, or fix the cause and resume the schedule.",
+    "schedule-undeclared": (
+        "If the workers are down, start one. Only delete the schedule if you have removed it from the code, because "
+        "its runs that are due would be lost."
+    ),
     "returned": AFTER_RETURN,
     "failed-items": RERUN_ADVICE,
     "no-progress": WITHOUT_PROGRESS,
@@ -79,14 +93,10 @@ _LISTED_BY = {
 
 def advise(need: Need) -> str | None:
     """Return what to do about a need, or None if its text and its commands suffice."""
-    if needs_new_code(need):
-        return AFTER_MISMATCH
-    if needs_newer_workers(need):
-        return AFTER_NEW_PARAMETER
+    if need.code == "blocked":
+        return advise_on_blocks(need)
     if has_full_log(need):
         return AFTER_FULL_LOG
-    if needs_verdicts(need):
-        return f"{FOR_VERDICT} `loom why` prints these commands for each execution."
     if need.code == "no-worker" and need.key:
         return advise_on_choice(need.key)
     if need.pause is not None:

@@ -6,12 +6,19 @@ stores would reject a new member.
 
 from __future__ import annotations
 
+import re
 from enum import StrEnum
 
 from loom.kernel.model.parks import Operator
 
 UNKNOWN_PARAMETER = "because the worker's code lacks it"
 """A part of the message of a MeaningChanged. It only chooses the advice."""
+
+NO_ITEM_BEGUN = "no item has begun"
+"""A part of the message of a MapTooLarge. It only chooses the advice."""
+
+REACTION = ", which began with the step "
+"""Follows the reason of a logged error, before the id of a step. It only chooses the advice."""
 
 
 class BlockCode(StrEnum):
@@ -50,6 +57,12 @@ def read_code(block: Operator) -> str:
     if block.actual == BlockCode.OUTCOME and block.reason.endswith("such items, or put the change under ctx.patched"):
         return BlockCode.NEW_WORK  # as workers of 0.5.0 write it
     return block.actual or _search_code(block.reason)
+
+
+def locate_reaction(reason: str) -> str | None:
+    """Return the id of the first step that an `except` or `finally` clause ran after the bug, if the reason has one."""
+    found = re.search(rf"{REACTION}(.+/\d+)$", reason)
+    return found[1] if found else None
 
 
 def _search_code(reason: str) -> BlockCode:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable
 
 from loom.errors import Invalid
-from loom.kernel.model.blocks import BlockCode, read_code
+from loom.kernel.model.blocks import read_code
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.parks import OperatorWait, Wait
 
@@ -25,11 +25,6 @@ def describe_question(waits: Iterable[Wait]) -> str | None:
         if isinstance(wait, OperatorWait) and (name := locate_question([wait])):
             return wait.operator.reason.partition(": resume with --")[0].replace(wait.operator.at or name, name, 1)
     return None
-
-
-def is_about_key(waits: Iterable[Wait]) -> bool:
-    """Return whether a blocked rerun asks about the key of a step, and not about an outcome."""
-    return read_block_code(waits) in (BlockCode.KEY, BlockCode.KEY_OF_OTHER_CALL)
 
 
 def read_block_code(waits: Iterable[Wait]) -> str | None:

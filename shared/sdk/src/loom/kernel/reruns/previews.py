@@ -10,12 +10,13 @@ from typing import Any
 from loom.kernel.calls import PastEffect, Rerun
 from loom.kernel.model import payloads as p
 from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.blocks import locate_reaction
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.events import REPLY_KINDS
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.gates import REPLAY_10
 from loom.kernel.model.heads import Head
-from loom.kernel.model.parks import Edge
+from loom.kernel.model.parks import Edge, OperatorWait
 from loom.kernel.reruns.copies import Selection, read_timers
 from loom.kernel.reruns.cuts import list_after_handled, list_later
 from loom.kernel.reruns.effects import Effects
@@ -167,6 +168,14 @@ def list_after_failure(
         return ()  # only completed parts came before, so the run has no step to name as undone
     found = (effect for entry, effect in _list_effects(log, children) if entry in later)
     return tuple(effect for effect in found if not effect.is_undone)
+
+
+def list_reaction(head: Head, log: Sequence[Entry]) -> tuple[PastEffect, ...]:
+    """Return the first step that a clause ran after a bug in the workflow function. No event shows such a bug."""
+    steps = {locate_reaction(wait.operator.reason) for wait in head.waits if isinstance(wait, OperatorWait)} - {None}
+    if not steps:
+        return ()
+    return tuple(effect for _, effect in _list_effects(log, {}) if effect.id in steps)
 
 
 def explain_wide_names(head: Head, log: Sequence[Entry], names: Sequence[str], named: Collection[str]) -> Iterator[str]:

@@ -43,6 +43,7 @@ from loom.kernel.reruns.previews import (
     explain_sleeps,
     explain_wide_names,
     list_after_failure,
+    list_reaction,
     sort_effects,
     why_handled,
 )
@@ -366,9 +367,12 @@ def _make_preview(plan: _Plan, aftermath: Aftermath, forks: tuple[ExecutionId, .
     parts = {chain_id(each.now.child): failed_items.count_in(each) for each in waited if each.is_part}
     own = failed_items.count_own(plan.old, plan.log, plan.relatives.children.values(), plan.cut.seq)
     interrupted = failed_items.count_interrupted(plan.log, {each.edge.child_key: each for each in waited}.values())
-    theirs = tuple(aftermath.list_effects(children))
+    # If an undone step has moved the restart point before a failed child, that child still goes on from its own log.
+    later = (plan.relatives.children.get(each.id) for each in groups["behind"] if each.is_rerun)
+    theirs = tuple(aftermath.list_effects((*children, *(chain_id(each.now.child) for each in later if each))))
     replaced = (each for each in groups["kept"] if each.is_replaced)
-    after_failure = (*cleanups, *(each for each in theirs if not each.is_undone))
+    reactions = cleanups or list_reaction(plan.old, plan.log)
+    after_failure = (*reactions, *(each for each in theirs if not each.is_undone))
     undone = tuple(each for each in (*replaced, *groups["again"], *theirs) if each.is_undone)
     items = own + interrupted + sum(parts.values()) if guards(plan.call) else 0
     lost_items = tuple(failed_items.explain_lost_parts(plan.relatives.children.values()))

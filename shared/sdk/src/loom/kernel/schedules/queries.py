@@ -173,6 +173,7 @@ def _group_troubles(
             text=f"the schedule {schedule.name} {trouble.text}{others}",
             namespace=schedule.namespace,
             workflow=None if group[1:] else schedule.start.workflow,
+            queue=schedule.start.queue if code == "schedule-undeclared" else None,
             schedule=schedule.name,
             count=len(group),
             more=more,

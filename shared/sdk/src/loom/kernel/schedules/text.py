@@ -196,12 +196,13 @@ def _trouble(kind: str, text: str, since: Instant) -> c.ScheduleTrouble:
     return c.ScheduleTrouble(code=f"schedule-{kind}", text=text, since=since)
 
 
-def format_schedule_remedy(commands: Commands, shown: c.ShownSchedule) -> str | None:
-    """Return the command that ends a schedule's trouble, or None if it has none."""
+def list_schedule_remedies(commands: Commands, shown: c.ShownSchedule) -> tuple[str, ...]:
+    """Return the commands that end a schedule's trouble, the likeliest first."""
     schedule = shown.schedule
     if shown.trouble is None:
-        return None
-    return commands.within(schedule.namespace).format_for_schedule(shown.trouble.code, schedule.name, schedule.last_id)
+        return ()
+    commands = commands.within(schedule.namespace)
+    return commands.list_for_schedule(shown.trouble.code, schedule.name, schedule.last_id, schedule.start.queue)
 
 
 def format_left_behind(name: str) -> str:

@@ -10,11 +10,11 @@ from dataclasses import dataclass, replace
 from loom.errors import NonDeterminism
 from loom.ids import ExecutionRef, Instant
 from loom.kernel.calls import SUSPECT, Need, Pause, Reason
-from loom.kernel.model.blocks import UNKNOWN_PARAMETER, BlockCode
+from loom.kernel.model.blocks import NO_ITEM_BEGUN, UNKNOWN_PARAMETER, BlockCode, locate_reaction
 from loom.kernel.model.command_ids import is_command_id, name_in
 from loom.kernel.model.gates import REPLAY_10, REPLAY_11
 from loom.kernel.model.heads import Head, awaits_first_claim
-from loom.kernel.model.parks import WITHIN_MARK
+from loom.kernel.model.parks import WITHIN_MARK, OperatorWait
 from loom.kernel.model.questions import read_block_code
 from loom.kernel.model.routed_steps import name_job
 from loom.kernel.model.sleeps import is_sleep
@@ -27,6 +27,9 @@ UNSETTLED = "the outcome is unknown: "
 """Begins the message of a cause whose executions wait for a verdict. Version 0.5.0 has no other sign of that."""
 
 _FULL_LOG = re.compile(r"LimitReached( at \S+ in \S+)?: the log holds ")
+_UNFIT_ARGUMENT = re.compile(r": the argument \S+ of \S+ doesn't fit its annotation")
+_NOT_OF_RESULTS = ("Mistake", "NotReplaySafe", "MeaningChanged", "LimitReached", "deadlock")
+"""The errors of blocks that a step's result can't have caused."""
 
 Option = str | bool | tuple[str, ...] | None
 """The value of an option. True is a flag, and a tuple repeats the option. None and False leave it out."""
@@ -99,8 +102,10 @@ class Commands:
         return self.within(pause.namespace).format_for_pause("unpause", pause.scope, pause.name, rate=option)
 
     def list_shortcuts(self, head: Head, reasons: Sequence[Reason]) -> list[str]:
-        """Return the commands that end the delay of a start, or the wait of a step for its retry or for a pause."""
+        """Return the commands that end the delay of a start, run a step's retry now, or give a step a result."""
         commands = self.within(head.namespace)
+        if can_replace_result(head, reasons):
+            return [commands.format_rerun(head.execution_id, result="STEP=JSON")]
         if awaits_first_claim(head) and any(map(_is_delay, reasons)):
             return [commands.format("run-now", head.execution_id)]
         reason = locate_waiting_step(head, reasons)
@@ -134,17 +139,37 @@ class Commands:
             if isinstance(reason, Need):
                 workflow = reason.workflow
             return [commands.format("resume", blocked=True, workflow=workflow)]
+        if reason.code == "blocked" and _read_code(execution, reason) == BlockCode.LOGGED_ERROR:
+            # Only `loom why` has the step at which each of a need's executions must start again.
+            return commands._list_after_reaction(execution) if isinstance(execution, Head) else []
+        if has_unfit_arguments(reason) or has_begun_map(reason):
+            return [commands.format("resume", id), commands.format("terminate", id)]
         if has_full_log(reason):
             return [commands.format("show", id)]  # a rerun would fail again
         plain = self.format_remedy(execution, reason, queue)
         if plain and _name_block(reason) == "TooManyFailures" and (workflow := _name_parts(execution, reason)):
             return [commands.format("resume", blocked=True, workflow=workflow), plain]
         if plain and isinstance(execution, Head) and isinstance(reason, Reason) and reason.after:
-            return [commands._format_again(execution, undone="STEP") or plain, plain]
+            return [*commands._list_for_reversals(execution, reason), plain]
         remedies = [plain] if plain else []
         if REPLAY_10 in self.gates and _has_failed_items(execution, reason):
             remedies.append(commands.format("undo", id, error=FAILED_ITEMS, dismiss="REASON"))
         return remedies
+
+    def _list_after_reaction(self, blocked: Head) -> list[str]:
+        """Return the reruns for a bug that the log has. The one with --undone is first, because the other is unpaid."""
+        start = locate_restart(blocked)
+        id = blocked.execution_id
+        return [self.format_rerun(id, undone="STEP"), self.format_rerun(id, **{"from": start})]
+
+    def _list_for_reversals(self, failed: Head, reason: Reason) -> Iterator[str]:
+        """Yield the reruns that repeat a reversed step. A child's comes before its parent's, which would start it."""
+        children = list_reacting_children(failed, reason)
+        for child in reversed(children):
+            yield self.format_rerun(child, undone="STEP")
+        is_own = failed.execution_id in reason.after_in or not children
+        if is_own and (command := self._format_again(failed, undone="STEP")):
+            yield command
 
     def format_remedy(self, execution: ExecutionRef | Head, reason: Reason | Need, queue: str | None) -> str | None:
         """Return the command that ends the execution's wait, or None if there is none."""
@@ -206,14 +231,16 @@ class Commands:
         is_retry = is_command_id(timer) and "~" not in name_in(timer) and not timer.endswith(WITHIN_MARK)
         return self.format("resume", id, repeat=timer) if is_retry else None
 
-    def format_for_schedule(self, code: str, name: str, last_id: str | None) -> str:
-        """Return the command for a schedule in this trouble. `last_id`: its last execution."""
+    def list_for_schedule(self, code: str, name: str, last_id: str | None, queue: str | None) -> tuple[str, ...]:
+        """Return the commands for a schedule in this trouble. `last_id`: its last execution."""
         if code == "schedule-held" and last_id is not None:
-            return self.format("why", last_id)
+            return (self.format("why", last_id),)
         if code == "schedule-late":
-            return self.format("doctor")
-        verbs = {"schedule-ahead": "resume", "schedule-undeclared": "delete"}
-        return self.format(f"schedule {verbs.get(code, 'show')}", name)
+            return (self.format("doctor"),)
+        if code == "schedule-undeclared":
+            # The workers may only be down. A schedule that they declare anew has forgotten the runs that were due.
+            return self.format_worker(queue != "default" and queue), self.format("schedule delete", name)
+        return (self.format("schedule resume" if code == "schedule-ahead" else "schedule show", name),)
 
     def format_for_gate(self, name: str) -> str:
         """Return the command that turns a feature gate on."""
@@ -224,7 +251,7 @@ class Commands:
         commands = self.within(need.namespace)
         if need.schedule is not None:
             holder = need.oldest[0].execution_id if need.oldest else None
-            return (commands.format_for_schedule(need.code, need.schedule, holder),)
+            return commands.list_for_schedule(need.code, need.schedule, holder, need.queue)
         if need.pause is not None:
             return (commands.format_lift(need.pause),)
         if need.code == "pause-ignored":
@@ -262,6 +289,49 @@ def locate_waiting_step(head: Head, reasons: Iterable[Reason]) -> Reason | None:
     return None
 
 
+def locate_blocked_undo(reasons: Iterable[Reason]) -> str | None:
+    """Return the name of an undo that has no attempt left, or None."""
+    names = (name_in(reason.key or "") for reason in reasons if reason.code == "blocked-step")
+    return next((name.removeprefix("undo ") for name in names if name.startswith("undo ")), None)
+
+
+def locate_restart(blocked: Head) -> str | None:
+    """Return the `--from` for the rerun of a logged error. None if the rerun starts at a failed step by itself."""
+    for wait in blocked.waits:
+        if isinstance(wait, OperatorWait) and wait.operator.at is None:
+            return locate_reaction(wait.operator.reason) or "STEP"
+    return None
+
+
+def list_reacting_children(failed: Head, reason: Reason) -> list[str]:
+    """Return the ids of the descendants that began steps after their own failures, parents first."""
+    return [id for id in reason.after_in if id != failed.execution_id]
+
+
+def can_replace_result(head: Head, reasons: Sequence[Reason]) -> bool:
+    """Return whether a step's recorded result may have caused the execution's block, and a rerun can replace it."""
+    if not head.is_rerunnable or locate_blocked_undo(reasons):
+        return False
+    return any(may_have_wrong_result(reason, read_block_code(head.waits)) for reason in reasons)
+
+
+def may_have_wrong_result(reason: Reason | Need, code: str | None) -> bool:
+    """Return whether the block with this `BlockCode` is for an exception, which an earlier result may have caused."""
+    if reason.code != "blocked" or code != BlockCode.ERROR:
+        return False
+    return _name_block(reason) not in _NOT_OF_RESULTS and not has_unfit_arguments(reason)
+
+
+def has_unfit_arguments(reason: Reason | Need) -> bool:
+    """Return whether the execution is blocked because an argument of its workflow doesn't fit the annotation."""
+    return reason.code == "blocked" and _UNFIT_ARGUMENT.search(_read_message(reason)) is not None
+
+
+def has_begun_map(reason: Reason | Need) -> bool:
+    """Return whether the execution is blocked by a map that is too large, and whose first items are in the log."""
+    return _name_block(reason) == "MapTooLarge" and NO_ITEM_BEGUN not in _read_message(reason)
+
+
 def needs_verdicts(need: Need) -> bool:
     """Return whether the executions are blocked at a step with `once`. Only `loom why` has the id of each step."""
     if need.code != "blocked" or need.failure is None:
@@ -290,14 +360,16 @@ def needs_new_code(reason: Reason | Need) -> bool:
 
 def needs_newer_workers(reason: Reason | Need) -> bool:
     """Return whether the execution is blocked because it has an argument for a parameter that its worker lacks."""
-    message = reason.detail if isinstance(reason, Reason) else reason.text
-    return _name_block(reason) == "MeaningChanged" and UNKNOWN_PARAMETER in (message or "")
+    return _name_block(reason) == "MeaningChanged" and UNKNOWN_PARAMETER in _read_message(reason)
 
 
 def has_full_log(reason: Reason | Need) -> bool:
     """Return whether the execution has failed because its own event log, or that of a child, is full."""
-    message = reason.detail if isinstance(reason, Reason) else reason.text
-    return reason.code == "failed" and _FULL_LOG.search(message or "") is not None
+    return reason.code == "failed" and _FULL_LOG.search(_read_message(reason)) is not None
+
+
+def _read_message(reason: Reason | Need) -> str:
+    return (reason.detail or "") if isinstance(reason, Reason) else reason.text
 
 
 def _name_block(reason: Reason | Need) -> str | None:

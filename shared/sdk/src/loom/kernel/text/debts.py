@@ -67,9 +67,15 @@ def advise_on(doubt: Debt) -> str:
     if doubt.error == FINAL_STEPS:
         return "Look up the child's steps with `loom show`, finish or reverse its work by hand, and dismiss the doubt."
     if doubt.state == DebtState.ABANDONED and doubt.step == doubt.key:
-        return "Check whether the rerun has done the same work again, reverse any extra effect, and dismiss the debt."
+        return (
+            "Check whether the rerun has done the same work again, reverse any extra effect, and dismiss the debt. If "
+            "the step was a refund or another cleanup after the old run's failure, leave it in place and only dismiss."
+        )
     if doubt.state == DebtState.ABANDONED:
-        return "Check whether the step had its effect, and dismiss the debt."
+        return (
+            "Check whether the step had its effect. Loom won't run the step again, so if its work is missing and "
+            "still needed, such as a refund, do it by hand. Then dismiss the debt."
+        )
     if doubt.state == DebtState.KEPT:
         return (
             "If the payment is right, dismiss the debt. Otherwise reverse the payment with `loom undo ID --step STEP`."

@@ -9,7 +9,9 @@ UNCERTAIN = "some of these items may have caught their failure: only the end of 
 IF_RECOVERED = "If that work has recovered the items, dismiss them instead"
 RERUN_ADVICE = (
     "Remove the cause, and rerun the execution. Only the failed items run again, after a preview. "
-    f"Check the work that has followed the failures. {IF_RECOVERED}."
+    f"Check the work that has followed the failures. {IF_RECOVERED}. If it has reversed a step, as a refund "
+    "reverses a charge, name that step with --undone, or it won't run again. If a child did that, first rerun the "
+    "child, which the preview names."
 )
 NEW_WORK_ADVICE = (
     "To leave the finished items alone, put the change under ctx.patched, deploy, and resume with --keep. "

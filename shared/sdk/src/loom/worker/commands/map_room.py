@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Protocol
 
-from loom.kernel.model.blocks import BlockCode, read_code
+from loom.kernel.model.blocks import NO_ITEM_BEGUN, BlockCode, read_code
 from loom.kernel.model.parks import Operator
 from loom.worker.event_loop.mapping import MapProgress
 
@@ -84,11 +84,14 @@ def _judge(progress: MapProgress, use: _Use, left: int) -> MapTooLarge | None:
     is_certain = is_new and least > left
     if likely <= left or (use.is_allowed and not is_certain):
         return None
-    state = "no item has begun" if is_new else f"{progress.done:,} have finished"
+    if is_new:
+        advice = f"{NO_ITEM_BEGUN}: change the code, so that each of several children maps a part"
+    else:
+        # Code that divides this map would no longer match the items in the log.
+        advice = f"{progress.done:,} have finished: terminate the execution, and start another for the remaining items"
     return MapTooLarge(
         _name(progress),
-        f"needs about {likely:,} more events, but the event log has room for {left:,}, and {state}: "
-        "change the code, so that each of several children maps a part"
+        f"needs about {likely:,} more events, but the event log has room for {left:,}, and {advice}"
         + ("" if is_certain else ". If you only resume the execution, the map goes on and may fail halfway"),
     )
 

@@ -29,19 +29,34 @@ LATE_ROUNDS = 3
 LATE_MS = 30_000  # another process takes over a dead holder's leader lease within this time
 
 
-async def check_store(store: EventStore, settings: DoctorSettings, clock: Clock, commands: Commands) -> list[Finding]:
+async def check_store(store: EventStore, clock: Clock, commands: Commands) -> list[Finding]:
     """Check the store itself, but no executions. Raises StoreUnavailable if it can't be reached."""
     before = clock.now()
     info = await store.ask(c.ReadStore())
     after = clock.now()
-    now = after if info.now is None else info.now
-    rounds = intervals_of(settings)
-    leader_leases = [await store.ask(c.ReadLeaderLease(name=name)) for name in rounds]
     return [
         _check_clock(info, before, after),
         await _check_epoch(store, info.epoch),
         await _check_surfaces(store),
         *_check_features(info, commands),
+    ]
+
+
+async def has_live_services(store: EventStore, clock: Clock) -> bool:
+    """Return whether a service that works in the background is running, in a process of its own or inside a worker."""
+    info = await store.ask(c.ReadStore())
+    now = clock.now() if info.now is None else info.now
+    # Each client on the database reports as an event store, and so does this command.
+    return any(node.role != "event-store" and node.seen_at > now - NODE_LIVE_MS for node in info.fleet)
+
+
+async def check_services(store: EventStore, settings: DoctorSettings, clock: Clock) -> list[Finding]:
+    """Check that each service runs in this version, and that its background jobs are on time."""
+    info = await store.ask(c.ReadStore())
+    now = clock.now() if info.now is None else info.now
+    rounds = intervals_of(settings)
+    leader_leases = [await store.ask(c.ReadLeaderLease(name=name)) for name in rounds]
+    return [
         *_check_fleet(info.fleet, now),
         *(_check_leader_lease(leader_lease, rounds[leader_lease.name], now) for leader_lease in leader_leases),
     ]

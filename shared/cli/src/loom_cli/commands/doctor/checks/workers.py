@@ -32,6 +32,13 @@ async def check_workers(store: EventStore, commands: Commands) -> list[Finding]:
     return findings or [ok("workers", "every workflow with runnable executions has a worker")]
 
 
+def report_no_worker(commands: Commands) -> Finding:
+    """Return the one finding for a database on which nothing runs. Each worker there also contains the services."""
+    found = "no worker is running on this database, so no job starts, and no timer or schedule fires"
+    fix = f"run `{commands.format_worker(None)}`, or start the application or the services that use this database"
+    return wrong("workers", found, fix)
+
+
 async def _list_begun(store: EventStore, namespace: Namespace) -> AsyncIterator[Head]:
     call = c.ListExecutions(namespace=namespace, statuses=(Status.PENDING, Status.RUNNING), limit=PAGE)
     async for page in iterate_pages(store.ask, call, PAGES_MAX):
