@@ -36,6 +36,7 @@ SEEDS = sorted(
     {
         *range(10),
         *UPGRADES,
+        18,
         205,
         421,
         482,

@@ -9,6 +9,7 @@ A seed gives a *story*: random programs, and what an operator does to them. The 
 | `upgrades.py` | The earlier replay rules with which some stories begin |
 | `workflows.py` | The workflow that runs a program, and its steps |
 | `floods.py` | Tenants whose jobs fill the workers |
+| `races.py` | A listener that abandons waits for messages |
 | `operator.py` | The operator, who carries out the actions |
 | `world.py`, `store.py` | Loom's real services and workers, and the faults between them |
 | `embedded.py` | The same as embedded processes, for a quarter of the stories |

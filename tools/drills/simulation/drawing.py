@@ -16,6 +16,7 @@ from tools.drills.simulation.errands import draw_errands
 from tools.drills.simulation.floods import draw_floods
 from tools.drills.simulation.mailings import draw_mailings
 from tools.drills.simulation.pauses import draw_pauses
+from tools.drills.simulation.races import draw_races
 from tools.drills.simulation.rollouts import draw_rolls
 from tools.drills.simulation.upgrades import add_upgrade
 
@@ -59,6 +60,7 @@ def draw_story(seed: int) -> s.Story:
     if not story.floods:  # their law measures how long orders wait
         story = replace(story, pauses=draw_pauses(seed))
     story = replace(story, local=Random(f"local {seed}").random() < 0.4, mishaps=draw_mishaps(seed))
+    story = replace(story, races=draw_races(seed))
     return add_upgrade(replace(story, bucket=bool(story.codec) and Random(f"objects {seed}").random() < 0.25))
 
 

@@ -32,6 +32,7 @@ HURRIED = "hurried"  # and for the workflow whose timeouts are shorter than its 
 NEIGHBOUR = "neighbour"  # and for the workflow in the workers' second namespace, which has this name, too
 LETTER = "letter"  # and for the workflow of mailings
 CLERK = "clerk"  # and for the workflow with a backlog, which has this id, too
+LISTENER = "listener"  # and for the workflow whose waits lose races, which has this id, too
 _CHILD = re.compile(r"~c[a-z2-7]{26}")
 
 
@@ -342,7 +343,7 @@ class Ledger:
 
     def list_newest(self) -> list[Run]:
         """Return the newest run of each order and child, in the order of their starts."""
-        others = (ERRAND, FLOOD, ROLLED, HURRIED, NEIGHBOUR, LETTER, CLERK)
+        others = (ERRAND, FLOOD, ROLLED, HURRIED, NEIGHBOUR, LETTER, CLERK, LISTENER)
         return [run for run in self.runs.values() if run.is_newest and run.head.workflow not in others]
 
     def list_runs(self, execution_id: str) -> list[Run]:

@@ -40,6 +40,7 @@ from loom.worker.commands.tallies import Items
 from loom.worker.event_log import owned_log
 from loom.worker.event_log.key_samples import KeySamples
 from loom.worker.replay.old_undos import OldUndos
+from loom.worker.replay.unread_messages import UnreadMessages
 from loom.worker.run import steps
 from loom.worker.run.pause_list import PauseList
 from loom.worker.run.receipts import Receipts
@@ -236,6 +237,14 @@ MUTANTS = {
     ),
     "refused input that drops the last result": Mutant(
         "a_backlog_is_paid_once_and_in_order", 156, patch_function("takewhile", lambda *_: (), owned_log)
+    ),
+    "abandoned wait that nobody watches": Mutant(
+        "inputs_are_read_or_reported", 18, patch_function("watch", no_op, UnreadMessages)
+    ),
+    "list of each message that a run ends without": Mutant(
+        "right_listeners_have_no_entry",
+        726,
+        partial(rewrite, UnreadMessages, "end", "if is_lost:", "if True:"),
     ),
     "run now that changes nothing": Mutant(
         "letters_follow_the_operator", 186, patch_decision(c.RunNow, _write_nothing)

@@ -10,7 +10,7 @@ from loom.errors import NotFound, Shredded
 from loom.kernel import calls as c
 from loom.retention.erasures import Erasure
 from tools.drills.simulation.errands import CUSTOMER
-from tools.drills.simulation.ledger import Accepted, Ledger
+from tools.drills.simulation.ledger import LISTENER, Accepted, Ledger
 from tools.drills.simulation.operator import SCHEDULE
 from tools.drills.simulation.world import World
 
@@ -27,6 +27,8 @@ class Reports:
     erasures: list[Erasure] = field(default_factory=list)
     listed: set[str | None] = field(default_factory=set)  # the keys of the debts that `loom needs` counts
     waiting_errands: int = 0  # the messages that wait for the customer's next run
+    lost_messages: set[str] = field(default_factory=set)  # the ids of those that `loom needs` lists as unread
+    missed_messages: int = 0  # those that the listener has ended without
 
 
 async def read_reports(world: World, ledger: Ledger) -> Reports:
@@ -52,4 +54,8 @@ async def read_reports(world: World, ledger: Ledger) -> Reports:
     with suppress(NotFound):
         reasons = (await client.why(CUSTOMER)).reasons
         reports.waiting_errands = sum(each.count or 0 for each in reasons if each.code == "for-next-run")
+    if world.story.races:
+        reports.lost_messages = {debt.step.removeprefix("unread@") for debt in await client.debts(error="unread")}
+        reasons = (await client.why(LISTENER)).reasons
+        reports.missed_messages = sum(each.count or 0 for each in reasons if each.code == "never-read")
     return reports

@@ -241,6 +241,20 @@ class Mishap:
 
 
 @dataclass(frozen=True)
+class Race:
+    """A round in which the listener's wait races a timer. `loser`: what the listener does with a wait that has lost.
+
+    `continues`: it then continues as new. Meanwhile, a sender waits for `sends_after` seconds and sends a message.
+    """
+
+    form: Literal["wait", "task", "shield", "as_completed", "batch"] = "wait"
+    loser: Literal["abandon", "cancel", "keep"] = "abandon"
+    continues: bool = False
+    sends_after: int | None = None
+    mishap: Literal["", "kill", "kill after write", "cancel"] = ""
+
+
+@dataclass(frozen=True)
 class Story:
     """The actions, and the Loom that they meet.
 
@@ -257,6 +271,7 @@ class Story:
     `mailings`: the letters that an operator runs now or cancels, beside the actions.
     `pauses`: the pauses of orders and their steps, beside the actions. A long pause then holds a workflow of its own.
     `mishaps`: those of a clerk, who works through a backlog of messages after the actions.
+    `races`: the rounds of a listener, which begins after the actions.
     `bucket`: every coded value becomes an object.
     `budget`: the amount for each family, or 0 for no budgets. All families together have twice as much.
     `local`: workers take every child for short, so that children begin on their parent's worker.
@@ -280,6 +295,7 @@ class Story:
     mailings: tuple[Mailing, ...] = ()
     pauses: tuple[Pause, ...] = ()
     mishaps: tuple[Mishap, ...] = ()
+    races: tuple[Race, ...] = ()
     bucket: bool = False
     budget: int = 0
     local: bool = False

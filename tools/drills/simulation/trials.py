@@ -19,6 +19,7 @@ from tools.drills.simulation.mailings import run_mailings
 from tools.drills.simulation.objects import store_all_apart
 from tools.drills.simulation.operator import Operator
 from tools.drills.simulation.pauses import run_long_pause, run_pauses
+from tools.drills.simulation.races import run_races
 from tools.drills.simulation.reports import Reports, read_reports
 from tools.drills.simulation.rollouts import run_rolls
 from tools.drills.simulation.stories import Story
@@ -64,6 +65,8 @@ def play(story: Story) -> Trial:
                 await run_long_pause(world.client, neighbour, ledger, world.deploy)
             if story.mishaps:
                 await world.clerk.run(world.client, world.deploy)
+            if story.races:
+                await run_races(story.races, world.client, ledger, world.deploy, world.kill_worker)
             return await read_reports(world, ledger)
         finally:
             await world.stop()

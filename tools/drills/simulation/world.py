@@ -48,6 +48,7 @@ from tools.drills.simulation.ledger import NEIGHBOUR, Crashed, Ledger, read_time
 from tools.drills.simulation.mailings import build_letter
 from tools.drills.simulation.objects import PADDING, FlakyBucket
 from tools.drills.simulation.pauses import build_hurried, build_neighbour
+from tools.drills.simulation.races import build_listener
 from tools.drills.simulation.rollouts import build_rolled
 from tools.drills.simulation.store import Link, WatchedStore, draw
 from tools.drills.simulation.stories import Erase, KillWorker, Story
@@ -86,6 +87,7 @@ class World:
         self._hurried = [build_hurried(ledger), build_neighbour(ledger)] if story.pauses else []
         self.clerk = Clerk(story.mishaps, self.store, ledger, self.kill_worker)
         self._clerks = [self.clerk.build_workflow()] if story.mishaps else []
+        self._listeners = [build_listener(story.races, ledger)] if story.races else []
         self._deploys = 0
         self._processes = count()
         self._workers: list[tuple[loom.Worker, WorkerLink, asyncio.Task[None]]] = []
@@ -165,7 +167,7 @@ class World:
         return worker, self.spawn(worker.run())
 
     def _build_worker(self, store: EventStore) -> loom.Worker:
-        others = errand, *self._floods, *self._rolled, *self._letters, *self._hurried, *self._clerks
+        others = errand, *self._floods, *self._rolled, *self._letters, *self._hurried, *self._clerks, *self._listeners
         return loom.Worker(
             store,
             [self.shop.build_workflow(self._deploys), *self.shop.list_routed(), *others],

@@ -162,7 +162,7 @@ class RequestRejected(Refused):
 
 
 class Unanswered(Refused):
-    """The request will never get a reply: it was withdrawn, or the run ended without replying."""
+    """The request will never get a reply: it was withdrawn or lost, or the run ended without replying."""
 
     code, status, title = "unanswered", 409, "The request has no reply, and won't get one"
 

@@ -1,5 +1,5 @@
 """Before an upgrade: leave a cancelled order whose two tasks are in the middle of their cleanups, and a completed batch
-whose failed item a second pass has sold.
+whose failed item a second pass has sold. Also leave an execution whose abandoned wait has taken a message.
 
 A release runs this module, so it only uses public names and routes.
 """
@@ -24,10 +24,14 @@ async def stage(place: Place, soon_s: float) -> None:
             parked = f"{place.path_of('')}?workflow=parcel&statuses=parked"
             wait_for("both parcels", lambda: len(place.ask("GET", parked)["items"]) == 2)
             await client.cancel("order", reason="not needed")
-            wait_for("both cleanups", lambda: _count_awaited_messages(place) == 2)
+            wait_for("both cleanups", lambda: _count_awaited_messages(place, "order") == 2)
             place.see("batch", "completed")
+            await client.start(w.abandons_a_wait.options(id="listener"))
+            place.see("listener", "parked")
+            await client.send("listener", "item", "lost", id="lost")
+            wait_for("the next park", lambda: _count_awaited_messages(place, "listener") == 1)
     place.write_notes({"responses": read_responses(place, [], [policy])})
 
 
-def _count_awaited_messages(place: Place) -> int:
-    return sum("message" in wait for wait in place.ask("GET", place.path_of("order", "park"))["waits"])
+def _count_awaited_messages(place: Place, id: str) -> int:
+    return sum("message" in wait for wait in place.ask("GET", place.path_of(id))["waits"] or ())

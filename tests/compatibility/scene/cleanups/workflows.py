@@ -70,3 +70,10 @@ async def sells_twice(ctx):
 
     ends = await ctx.map(sell, CARDS, on_error="collect")
     await ctx.map(sell, [card for card, end in zip(CARDS, ends, strict=True) if end is not None])
+
+
+@loom.workflow
+async def abandons_a_wait(ctx):
+    """Let a wait lose its race, so that it takes the first of two messages."""
+    await ctx.wait([ctx.receive("item"), ship("reminder")], return_when=asyncio.FIRST_COMPLETED)
+    return await ctx.receive("item")

@@ -64,7 +64,8 @@ def check_replied(reply: c.Reply, call: c.ReadReply) -> c.Reply:
         case "withdrawn":
             raise Unanswered(f"the request {call.message_id} was withdrawn: ask again with another id", **ids)
         case "unanswered":
-            raise Unanswered(f"{call.execution_id} ended or continued as new without replying to the request", **ids)
+            text = f"{call.execution_id} ended or continued as new without replying to the request, or never read it"
+            raise Unanswered(text, **ids)
     return reply
 
 

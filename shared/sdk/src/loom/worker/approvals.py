@@ -17,6 +17,7 @@ from loom.kernel.model.raw_json import RawJson, encode
 from loom.worker.commands.commands import Announce, AwaitDecision, Commands, Sleep
 from loom.worker.commands.names import check_name
 from loom.worker.event_loop import waiting
+from loom.worker.event_loop.message_futures import MessageTask
 from loom.worker.requests import explain_misfit
 from loom.worker.schemas.decisions import make_schema
 
@@ -116,7 +117,12 @@ class Approvals:
         compared = {"key": key, "show": question.show.parse()}  # people must have seen what the code now acts on
         event = NewEvent(kind=EventKind.EXECUTION_APPROVAL_REQUESTED, payload=encode(payload))
         requested = ask(f"approval {name}", Announce(event, compared), compared=compared)
-        decision = ask(f"decision {name}", AwaitDecision({DECISION: question.type}, key, False))
+        decision = self._commands.await_message(
+            f"decision {name}", AwaitDecision({DECISION: question.type}, key, False)
+        )
+        if isinstance(task := asyncio.current_task(self._commands.loop), MessageTask):
+            # The approval is a task of its own, as in `ctx.wait`. Its decision is only read if that task's result is.
+            task.take_decision(decision)
         self._asking[key] = _Asking(self._suffix, requested, decision)
         try:
             await requested

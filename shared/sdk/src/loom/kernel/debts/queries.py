@@ -17,6 +17,7 @@ from loom.kernel.model.debts import (
     KEY_EXPIRED,
     LISTED,
     SET_ASIDE,
+    UNREAD,
     DebtState,
     fold_debts,
     is_given_up,
@@ -131,7 +132,7 @@ def _name_error(debt: DebtChange) -> str | None:
             return None
         case DebtState.BEGUN | DebtState.DOUBT:
             return make_line(debt.get("error") or INTERRUPTED)
-        case DebtState.ABANDONED if debt.get("error") in (CUT_OFF, SET_ASIDE):
+        case DebtState.ABANDONED if debt.get("error") in (CUT_OFF, SET_ASIDE, UNREAD):
             return debt["error"]
         case state:
             return str(state)

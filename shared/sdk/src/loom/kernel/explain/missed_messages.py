@@ -8,6 +8,7 @@ from loom.kernel.calls import Reason
 from loom.kernel.explain.text import format_messages
 from loom.kernel.model import payloads
 from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.debts import UNREAD, DebtState, fold_debts
 from loom.kernel.model.events import REPLY_KINDS, Event, EventKind
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import REQUEST_MARK, MessageWait, Wait, list_matching
@@ -45,14 +46,25 @@ def list_left(view: View, head: Head) -> Iterator[Reason]:
     """
     if not has_left_its_inbox(head):
         return
-    if count := view.waiting_messages(head.row_id):
-        unread = [(message.name, message.key) for message in view.inbox(head.row_id, None, None, 0, UNREAD_READ)]
-        yield Reason(code="never-read", count=count, detail=list_names(unread, has_more=count > len(unread)))
-        if head.is_serial and not head.is_renamed and (waiting := view.messages_for_next_run(head.row_id)):
-            yield Reason(code="for-next-run", count=len(waiting))
     had_messages = head.status is Status.CONTINUED or view.last_inbox_seq(head.row_id) > 0
-    if had_messages and (names := list_unanswered(view.last_events(head.row_id, EVENTS_SEARCHED))):
+    events = view.last_events(head.row_id, EVENTS_SEARCHED) if had_messages else ()
+    unread: list[tuple[str, str | None]] = [(name, None) for name in _list_taken_in_vain(events)]
+    in_inbox = view.waiting_messages(head.row_id)
+    count = len(unread) + in_inbox
+    if in_inbox:
+        unread += [(message.name, message.key) for message in view.inbox(head.row_id, None, None, 0, UNREAD_READ)]
+    if unread:
+        yield Reason(code="never-read", count=count, detail=list_names(unread, has_more=count > len(unread)))
+    if in_inbox and head.is_serial and not head.is_renamed and (waiting := view.messages_for_next_run(head.row_id)):
+        yield Reason(code="for-next-run", count=len(waiting))
+    if names := list_unanswered(events):
         yield Reason(code="unanswered", count=len(names), detail=list_names((name, None) for name in names))
+
+
+def _list_taken_in_vain(events: Sequence[Event]) -> list[str]:
+    """Return the name of each message that a wait has taken, but that the run has ended without."""
+    debts = fold_debts(events).values()
+    return [debt.get("name", "") for debt in debts if debt.get("error") == UNREAD and debt["state"] == DebtState.VOID]
 
 
 def has_left_its_inbox(head: Head) -> bool:

@@ -66,6 +66,9 @@ OPEN = RUNNING | LISTED
 CUT_OFF, SET_ASIDE = "cut-off", "set-aside"
 """The `error` of an abandoned cleanup, and of an abandoned message."""
 
+UNREAD = "unread"
+"""The `error` of a message that a wait has taken, but that the workflow has never read."""
+
 KEY_EXPIRED = "key-expired"
 """The `error` of a doubt about earlier attempts, whose key the service may have forgotten before a later one."""
 
@@ -95,7 +98,7 @@ class DebtCounts:
     """Steps whose result the workflow never received."""
     abandoned: int = 0
     """Steps without an undo whose end Loom didn't wait for, cleanups that were cut off, and messages that were set
-    aside.
+    aside or never read.
     """
     kept: int = 0
     """Payments of a workflow that has completed, but may not have done its work."""
@@ -200,6 +203,23 @@ def abandon_message(run: Incarnation, consumed_seq: int, name: str) -> DebtChang
     """Return the debt for a message that was set aside."""
     step = f"message@{int(run)}.{consumed_seq}"
     return DebtChange(step=step, was=None, state=DebtState.ABANDONED.value, name=name, error=SET_ASIDE)
+
+
+def describe_unread(
+    book: Book, state: DebtState, message_id: str, name: str, consumed_seq: int, *, is_request: bool
+) -> DebtChange:
+    """Return the debt for a message that was taken but never read. Its `step` is the same in every rerun.
+
+    The debt is abandoned if the message is lost, and void if the run has merely ended without it.
+    """
+    change = make_change(book, f"unread@{message_id}", state)
+    change["name"] = name
+    change["error"] = UNREAD
+    # Stores of 0.9.0 don't know this error, and only show the reason.
+    change["reason"] = f"a wait took this message in event {consumed_seq}, but the workflow never read it"
+    if is_request:
+        change["request"] = message_id
+    return change
 
 
 def read_changes(event: Event | NewEvent) -> list[DebtChange]:

@@ -17,6 +17,7 @@ from loom.kernel.model.debts import (
     KEY_EXPIRED,
     OPEN,
     RUNNING,
+    UNREAD,
     Book,
     drop_marks,
     enter_changes,
@@ -155,6 +156,12 @@ class Handover:
                     yield debt | {"state": S.VOID}
             elif self.chosen is not None:
                 yield _choose_for_undo(debt, is_chosen=step in self.chosen)
+            elif debt.get("error") == UNREAD:
+                # The new run may read the message, and otherwise reports it again. A dismissal still holds.
+                if state == S.DISMISSED:
+                    yield debt
+                elif step in copy:
+                    yield debt | {"state": S.MOVED}
             elif step in copied:
                 before = copy.get(step, debt)["state"]
                 if step in replaced and before in (S.WAITING, S.BEGUN) and state != S.FINAL:

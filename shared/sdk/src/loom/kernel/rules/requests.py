@@ -9,6 +9,7 @@ from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import payloads
 from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.debts import LISTED, fold_debts, read_changes
 from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.heads import Head, InboxMessage, ReplyStatus
 from loom.kernel.model.hints import REPLIED
@@ -45,6 +46,27 @@ def reply(changes: ChangeBuilder, event: NewEvent) -> None:
     changes.hint_owner(REPLIED + message.message_id)
 
 
+def record_debts(changes: ChangeBuilder, event: NewEvent) -> None:
+    """Record an EXECUTION_DEBTS_CHANGED, and wake the senders of the requests that it lists as lost."""
+    changes.add(event.kind, event.payload, types=event.types, position=event.position, reserved=False)
+    for debt in read_changes(event):
+        if message_id := debt.get("request"):
+            changes.hint_owner(REPLIED + message_id)
+
+
+def _gets_no_reply(view: View, head: Head, message: InboxMessage) -> bool:
+    """Return whether the request lacks a reply, and this run will never give one."""
+    if message.reply_status is not None:
+        return False
+    if head.ended:
+        return True
+    if head.debts is None or not head.debts.abandoned:
+        return False
+    # An abandoned wait may have taken the request. Its sender must not wait for the end of the run to learn that.
+    book = fold_debts(view.debt_events((head.row_id,))[head.row_id])
+    return any(debt.get("request") == message.message_id and debt["state"] in LISTED for debt in book.values())
+
+
 def _awaits_reply(changes: ChangeBuilder, message: InboxMessage) -> bool:
     if message.reply_status is not None or message.consumed_at_seq is None:
         return False
@@ -70,12 +92,12 @@ def read_reply(view: View, call: c.ReadReply, limits: Limits) -> c.Reply:
 def withdraw_message(view: View, call: c.WithdrawMessage, tx: TxContext) -> Change:
     """Mark an unread message as consumed by no event. Its row stays, so that a late resend has no effect.
 
-    Also mark one that an ended run has left without a reply, because a rerun could make it unread again.
+    Also mark one that a run has left without a reply or has lost, because a rerun could make it unread again.
     """
     head, message = _find_message(view, call)
     if isinstance(message, InboxMessage) and message.consumed_at_seq is None:
         marked = mark_withdrawn(message, tx.now)
-    elif isinstance(message, InboxMessage) and head.ended and message.reply_status is None:
+    elif isinstance(message, InboxMessage) and _gets_no_reply(view, head, message):
         marked = replace(message, reply_status="withdrawn")
     else:
         return Change((), c.Reply(status=_describe(view, head, message).status))  # its caller may not read the reply
@@ -111,7 +133,7 @@ def _describe(view: View, head: Head, message: InboxMessage | PastMessage) -> c.
         return c.Reply(status="unanswered")
     if message.reply_status is not None:
         return c.Reply(status=message.reply_status, payload=message.reply, types=message.reply_types)
-    if head.ended:
+    if _gets_no_reply(view, head, message):
         return c.Reply(status="unanswered")
     if message.consumed_at_seq is None:
         return c.Reply(status="waiting")

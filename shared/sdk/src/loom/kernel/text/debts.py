@@ -6,7 +6,16 @@ from collections import Counter
 from collections.abc import Iterable
 
 from loom.kernel.calls import Debt
-from loom.kernel.model.debts import CUT_OFF, FINAL_STEPS, GIVEN_UP, KEY_EXPIRED, SET_ASIDE, DebtCounts, DebtState
+from loom.kernel.model.debts import (
+    CUT_OFF,
+    FINAL_STEPS,
+    GIVEN_UP,
+    KEY_EXPIRED,
+    SET_ASIDE,
+    UNREAD,
+    DebtCounts,
+    DebtState,
+)
 from loom.kernel.model.heads import Head
 from loom.kernel.model.payloads import DebtChange
 from loom.kernel.text.events import shorten
@@ -39,6 +48,8 @@ def format_debt(name: str, debt: DebtChange) -> str:
             return f"the cancel deadline has cut off the workflow function{reason}"
         case DebtState.ABANDONED if debt.get("error") == SET_ASIDE:
             return f'"{name}" was set aside, because its payload didn\'t fit the type'
+        case DebtState.ABANDONED if debt.get("error") == UNREAD:
+            return f'the message "{name}" was lost{reason}'
         case DebtState.ABANDONED:
             return f"{name} was abandoned{reason}"
     end = f"ended with {debt['error']}" if debt.get("error") else "was interrupted"
@@ -55,7 +66,7 @@ def name_subject(doubt: Debt) -> str:
     """Return the noun for what somebody has to check."""
     if doubt.state == DebtState.KEPT:
         return "kept payment"
-    return {CUT_OFF: "cleanup", SET_ASIDE: "message"}.get(doubt.error or "", "step")
+    return {CUT_OFF: "cleanup", SET_ASIDE: "message", UNREAD: "message"}.get(doubt.error or "", "step")
 
 
 def advise_on(doubt: Debt) -> str:
@@ -64,6 +75,11 @@ def advise_on(doubt: Debt) -> str:
         return "Do by hand what the cleanup hasn't finished, such as a refund. Then dismiss the debt."
     if doubt.error == SET_ASIDE:
         return "Have the message sent again, or fix the type and resume the execution. Then dismiss the debt."
+    if doubt.error == UNREAD:
+        return (
+            "Deploy code that cancels each wait which loses a race, or more messages will be lost. "
+            "Then have the message sent again, or act on it by hand, and dismiss the debt."
+        )
     if doubt.error == FINAL_STEPS:
         return "Look up the child's steps with `loom show`, finish or reverse its work by hand, and dismiss the doubt."
     if doubt.state == DebtState.ABANDONED and doubt.step == doubt.key:

@@ -10,7 +10,7 @@ NAMES_SHOWN = 5
 
 
 def format_never_read(count: int, names: str | None) -> str:
-    """Describe the messages that are still in the inbox."""
+    """Describe the messages that are still in the inbox, or that a wait has taken in vain."""
     text = f"ended with {count} message{'' if count == 1 else 's'} that it never read"
     return f"{text}: {names}" if names else text
 

@@ -85,10 +85,17 @@ def track_shield(inner: asyncio.Future[Any], outer: asyncio.Future[Any], is_timi
 
 def is_loser(future: WorkflowFuture | WorkflowTask) -> bool:
     """Return whether the function has gone on without this open future, after a race or a timeout."""
-    callbacks = getattr(future, "_callbacks", None) or ()
-    return future.has_lost or any(
-        getattr(callback, "__qualname__", "").startswith(_OF_AS_COMPLETED) for callback, _ in callbacks
-    )
+    return future.has_lost or any(map(is_of_as_completed, list_callbacks(future)))
+
+
+def list_callbacks(future: asyncio.Future[Any]) -> list[object]:
+    """Return the callbacks of an open future. asyncio has no public API for this."""
+    return [callback for callback, _ in getattr(future, "_callbacks", None) or ()]
+
+
+def is_of_as_completed(callback: object) -> bool:
+    """Return whether `asyncio.as_completed` has added this callback."""
+    return getattr(callback, "__qualname__", "").startswith(_OF_AS_COMPLETED)
 
 
 def is_unreceived(future: WorkflowFuture) -> bool:

@@ -16,6 +16,7 @@ from collections import defaultdict, deque
 from collections.abc import AsyncGenerator, Callable, Collection, Coroutine, Iterator
 from contextlib import contextmanager
 from contextvars import Context
+from functools import partial
 from types import FrameType
 from typing import TYPE_CHECKING, Any, cast
 
@@ -27,11 +28,12 @@ from loom.worker.event_loop.blocks import list_awaited
 from loom.worker.event_loop.call_sites import locate_handled
 from loom.worker.event_loop.interest import track_race, track_shield
 from loom.worker.event_loop.libraries import name_calling_library, name_failed_call, name_replacement
+from loom.worker.event_loop.message_futures import MessageFuture, MessageTask
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 from loom.worker.event_loop.threaded import describe_function, locate_call_of_anyio
 from loom.worker.mistakes.finalizers import is_finalizing
-from loom.worker.mistakes.findings import UNCHECKED, Findings
-from loom.worker.mistakes.own_code import make_location, walk_callers
+from loom.worker.mistakes.findings import UNCHECKED, Findings, warn
+from loom.worker.mistakes.own_code import Line, locate_line, make_location, walk_callers
 
 if TYPE_CHECKING:
     from loom.worker.mistakes.watcher import Watcher
@@ -108,6 +110,8 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
 
     def __init__(self) -> None:
         self.failed: list[WorkflowFuture | WorkflowTask] = []  # the function may not have read their errors
+        self.failed_in_waits: list[WorkflowFuture | WorkflowTask] = []  # likewise, but `ctx.wait` has waited for them
+        self.awaited_messages: list[MessageFuture] = []  # those that the function has begun to await with this event
         self.failed_branches: set[str] = set()
         self.poison: NotReplaySafe | UnsupportedValue | None = None
         self.outer_error = sys.exception()  # of an `except` clause around the worker, for `locate_handled`
@@ -318,6 +322,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         Raises NotReplaySafe if `as_completed` calls this for bare coroutines. It iterates over a set of them, whose
         order depends on memory addresses.
         """
+        call = coro if isinstance(coro, WorkflowFuture) else None
         if isinstance(coro, WorkflowFuture):
             coro = _await(coro)
         if not asyncio.iscoroutine(coro):
@@ -329,8 +334,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             self.refuse_unsafe("as_completed over bare coroutines", "tasks, or ctx.as_completed")
         if self.marks_cleanup_tasks and isinstance(creator := asyncio.current_task(self), WorkflowTask):
             creator.track_handler(locate_handled())
-        task = WorkflowTask(
-            coro,
+        task = _choose_task(coro, call)(
             number=next(self._numbers),
             branch=self._name_branch(),
             id_branch=self._agent_branches.name_task() if self._agent_branches else None,
@@ -347,6 +351,8 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             task.is_unchecked = UNCHECKED.get()
         self._open[task.branch] = task
         task.add_done_callback(self._forget)
+        if call is not None and not UNCHECKED.get():
+            task.add_done_callback(partial(_warn_of_early_cancel, call, locate_line(sys._getframe())))
         return task
 
     def _name_branch(self) -> str:
@@ -437,6 +443,25 @@ def _make_refusal(name: str) -> Callable[..., WorkflowFuture]:
 
 async def _await(future: WorkflowFuture) -> Any:
     return await future
+
+
+def _choose_task(coroutine: Coroutine[Any, Any, Any], call: WorkflowFuture | None) -> Callable[..., WorkflowTask]:
+    """Return the constructor of the task for this coroutine, which only awaits `call` unless that is None."""
+    if isinstance(call, MessageFuture):
+        return partial(MessageTask, coroutine, call)
+    if getattr(coroutine, "__qualname__", "") == "Context.approval":  # its module stands on this one
+        return partial(MessageTask, coroutine, None)
+    return partial(WorkflowTask, coroutine)
+
+
+def _warn_of_early_cancel(call: WorkflowFuture, line: Line | None, task: asyncio.Future[Any]) -> None:
+    """A task only passes its cancel on to what it awaits, and before its first turn it awaits nothing."""
+    if task.cancelled() and not call.done() and line is not None:
+        warn(
+            "this task was cancelled before it had begun, so its step or wait goes on: keep the future that the call "
+            "returns, and cancel that instead of a task",
+            make_location(*line),
+        )
 
 
 def _is_of_task(callback: object) -> bool:

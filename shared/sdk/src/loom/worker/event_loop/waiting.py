@@ -11,7 +11,8 @@ from typing import Any, cast
 from loom.worker.event_loop import groups
 from loom.worker.event_loop.interest import track_race
 from loom.worker.event_loop.loop import WorkflowLoop
-from loom.worker.event_loop.tasks import WorkflowTask
+from loom.worker.event_loop.message_futures import mark_read
+from loom.worker.event_loop.tasks import Interest, WorkflowTask
 
 Members = list[asyncio.Future[Any]]
 SLEEP_OF_TIMEOUT = "_loom_sleep"  # the attribute of a TimeoutError with the sleep that has caused it
@@ -38,7 +39,9 @@ async def gather(members: Members, policy: groups.Policy, on_error: groups.OnErr
         task.gathered = ()
         for member in members:
             member.cancel()
-    return groups.result_of(policy, on_error, arrivals)
+    result = groups.result_of(policy, on_error, arrivals)
+    mark_read(members[position] for position, _ in arrivals)
+    return result
 
 
 def outcome_of(member: asyncio.Future[Any]) -> Any:
@@ -49,14 +52,24 @@ def outcome_of(member: asyncio.Future[Any]) -> Any:
     return member.result() if error is None else error
 
 
-async def wait(members: Members, sleep: asyncio.Future[None] | None, return_when: str) -> tuple[Members, Members]:
-    """Wait until `return_when` is fulfilled or `sleep` ends. Return the done and the pending members, both in order."""
+async def wait(
+    members: Members, sleep: asyncio.Future[None] | None, return_when: str, *, is_of_user: bool = False
+) -> tuple[Members, Members]:
+    """Wait until `return_when` is fulfilled or `sleep` ends. Return the done and the pending members, both in order.
+
+    `is_of_user`: the workflow function gets the members, and should read their errors.
+    """
     left = len(members)
 
     def is_enough(_: int, member: asyncio.Future[Any]) -> bool:
         nonlocal left
         left -= member is not sleep
-        failed = not member.cancelled() and member.exception() is not None
+        if is_of_user and isinstance(member, Interest) and getattr(member, "_log_traceback", False):
+            # `exception()` gives the same answer, but asyncio would take that call for the function's own read.
+            cast(WorkflowLoop, member.get_loop()).failed_in_waits.append(member)
+            failed = True
+        else:
+            failed = not member.cancelled() and member.exception() is not None
         return (
             left == 0
             or member is sleep
@@ -71,7 +84,9 @@ async def wait(members: Members, sleep: asyncio.Future[None] | None, return_when
         track_race(members)
         if sleep:
             sleep.cancel()
-    return [member for member in members if member.done()], [member for member in members if not member.done()]
+    done = [member for member in members if member.done()]
+    mark_read(done)
+    return done, [member for member in members if not member.done()]
 
 
 async def _until(is_enough: Callable[[int, asyncio.Future[Any]], bool], members: Members) -> None:

@@ -61,6 +61,11 @@ def check_variables(findings: Findings, frame: FrameType) -> None:
             _report_coroutine(findings, frame.f_code, line, value)
 
 
+def is_statement(frame: FrameType) -> bool:
+    """Return whether the source shows that this frame ignores the result of its running call."""
+    return _find_use(ast.Call, frame.f_code, frame.f_lasti, frame.f_code.co_filename) is Use.DROPPED
+
+
 def _locate_caller(frame: FrameType | None) -> FrameType | None:
     """Return the frame that has called Loom, or None if a coroutine of Loom's gets the result."""
     while frame is not None and name_module(frame).startswith("loom."):

@@ -13,6 +13,9 @@ from typing import Any
 
 from loom.kernel.text.tracebacks import Frame, is_of_library
 
+Line = tuple[CodeType, int]
+"""The arguments of `make_location`. Keeping them is cheap, and few of them are ever shown."""
+
 
 class OwnCode:
     """The package of a workflow function, even if that is installed, and all files that aren't installed."""
@@ -70,6 +73,18 @@ def _list_installed(folder: Path) -> set[str]:
 def make_location(code: CodeType, line: int) -> Frame:
     """Return a line of this code, with its source."""
     return Frame(code.co_filename, str(line), code.co_name, linecache.getline(code.co_filename, line).strip())
+
+
+def locate_line(frame: FrameType | None) -> Line | None:
+    """Return the line that has called Loom or asyncio, or None if the running task or callback is all theirs."""
+    while frame is not None:
+        module = frame.f_globals.get("__name__", "")
+        if module == "asyncio.events":
+            break
+        if not module.startswith(("loom.", "asyncio.")):
+            return frame.f_code, frame.f_lineno
+        frame = frame.f_back
+    return None
 
 
 def name_module(frame: FrameType) -> str:

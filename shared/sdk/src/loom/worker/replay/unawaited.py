@@ -30,3 +30,20 @@ def report_unawaited(failed: list[Any], findings: Findings, *, may_block: bool) 
         if may_block and not future.is_unchecked:
             raise UnawaitedFailure(f"{text}, or resume to end the run all the same")._at(location)
         warn(text, location)
+
+
+def warn_of_ignored(failed: list[Any], findings: Findings) -> None:
+    """Warn of the failed members of a `ctx.wait` whose error nobody has read, and empty the list.
+
+    The function may ignore these errors on purpose, so they never block it, and count as read from now on.
+    """
+    for future in failed:
+        is_unread = future._log_traceback
+        error = future.exception()
+        if is_unread and not isinstance(error, MessageTimeout) and not future.is_unchecked:
+            warn(
+                f"a call in `ctx.wait` failed ({name_error(error)}), but `ctx.wait` never raises, so the workflow went "
+                "on: call `result()` on each finished future, or use `ctx.gather`",
+                locate_error(error) or findings.own.locate_definition(),
+            )
+    failed.clear()

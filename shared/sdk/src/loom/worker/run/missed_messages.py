@@ -1,4 +1,4 @@
-"""The warnings and the metric for a run that ends with unread messages or unanswered requests."""
+"""The reports of messages that a workflow never reads and of requests that it never answers."""
 
 from __future__ import annotations
 
@@ -10,12 +10,66 @@ from loom import metrics
 from loom.errors import Gone, LoomError
 from loom.ids import Credential
 from loom.kernel import calls as c
+from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.debts import DebtState, describe_unread
 from loom.kernel.model.heads import InboxMessage
 from loom.kernel.store.digests import ended_link_id
 from loom.kernel.text.missed_messages import format_never_read, format_unanswered, list_names
 from loom.stores.event_store import EventStore
+from loom.worker.mistakes.own_code import make_location
+from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.replay.unread_messages import FIX, Taken, Unread
+from loom.worker.run.step_states import Cause
 
 logger = logging.getLogger("loom.worker.run")
+
+
+def report_lost(instance: WorkflowInstance, own: Credential) -> None:
+    """Warn of the messages that abandoned waits have taken from later ones, and list them for an operator."""
+    lost, instance.messages.unread.lost = instance.messages.unread.lost, []
+    for unread in lost:
+        if messages := _add_debts(instance, unread, DebtState.ABANDONED):
+            line = unread.reading.line
+            wait = f"the wait at {make_location(*line).describe()}" if line else "a wait"
+            names = list_names((each.name, each.key) for each in messages)
+            logger.warning("%s has lost %s, because %s took it and nothing read it: %s", own, names, wait, FIX)
+            metrics.WORKER_MISSED.add(len(messages), reason="unread")
+
+
+def report_left(instance: WorkflowInstance, own: Credential, cause: Cause) -> bool:
+    """Report the messages that the ended function has left in its waits. Return whether the log must get debts."""
+    if cause is Cause.CONTINUE:
+        left = instance.messages.unread.end("continued")
+    elif cause is Cause.RETURN and instance.seen_cancel_seq is None:
+        left = instance.messages.unread.end("returned")
+    else:
+        left = instance.messages.unread.end("stopped")
+    if not (left or instance.messages.unread.lost):
+        return False
+    report_lost(instance, own)
+
+    # A void debt needs no operator, but lets `loom why` name the message. A request is reported as unanswered anyway.
+    plain = (unread for unread in left if not unread.messages[0].is_request)
+    if missed := [each for unread in plain for each in _add_debts(instance, unread, DebtState.VOID)]:
+        logger.warning("%s %s", own, format_never_read(len(missed), list_names((m.name, m.key) for m in missed)))
+        metrics.WORKER_MISSED.add(len(missed), reason="unread")
+    return bool(instance.debts.changed)
+
+
+def _add_debts(instance: WorkflowInstance, unread: Unread, state: DebtState) -> list[Taken]:
+    """Give each message of the wait a debt in this state. Return those that no earlier owner has reported."""
+    debts = instance.debts
+    if debts.is_undo_run:  # the original run has reported its messages
+        return []
+    new = []
+    for message in unread.messages:
+        name = f"decision {message.key}" if message.name == DECISION else message.name
+        debt = describe_unread(debts.book, state, message.id, name, message.seq, is_request=message.is_request)
+        if debt["was"] in (None, DebtState.MOVED):  # a rerun judges the messages of the old run anew
+            new.append(message)
+            if instance.rules.keeps_debts:
+                debts.changed[debt["step"]] = debt
+    return new
 
 
 async def report_unread(store: EventStore, own: Credential) -> None:
