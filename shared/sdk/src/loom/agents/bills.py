@@ -1,7 +1,8 @@
 """Overhears the usage in the responses of three clients, because frameworks drop parts that change the bill.
 
 The OpenAI Agents SDK drops the service tier, PydanticAI the total, and LangChain Gemini's modalities and Anthropic's
-iterations. If a version of a client lacks the seam, the framework's counts remain.
+iterations. If a version of a client lacks the seam, the framework's counts remain. The same seam finds the
+errors that gateways send with status 200.
 """
 
 from __future__ import annotations
@@ -13,6 +14,7 @@ from contextvars import ContextVar
 from functools import cache
 from typing import Any
 
+from loom.agents.gateways import check_body, check_stream
 from loom.agents.seams import around, setting
 
 _ANTHROPIC = "anthropic._base_client"
@@ -45,10 +47,18 @@ def _install(module: str) -> None:
         if (bill := _bill.get()) is not None:
             pick = _pick_iterations if module == _ANTHROPIC else _pick
             bill.update(pick(others.get(argument)))
+            if argument == "data" and "response" in others:  # only now, because half an answer is billed too
+                check_body(args[0], others["response"], others.get(argument))
         return original(*args, **others)
 
     with suppress(AttributeError):
-        around(getattr(sys.modules[module], owner), method, when=lambda: _bill.get() is not None)(parse)
+        around(getattr(sys.modules[module], owner), method, when=_is_overheard)(parse)
+        if argument == "data":
+            around(sys.modules[module].AsyncAPIClient, "_process_response", when=_is_overheard)(check_stream)
+
+
+def _is_overheard() -> bool:
+    return _bill.get() is not None
 
 
 def _pick(body: object) -> dict[str, Any]:

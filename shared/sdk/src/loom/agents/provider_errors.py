@@ -23,7 +23,7 @@ _UNCONNECTED = frozenset(
 )
 """The classes of errors that occur before a client has sent anything."""
 
-_CODES = {"insufficient_quota": 403, "invalid_prompt": 400, "rate_limit_exceeded": 429, "server_error": 500}
+STATUSES = {"insufficient_quota": 403, "invalid_prompt": 400, "rate_limit_exceeded": 429, "server_error": 500}
 """The status that an error of OpenAI stands for. A failed response has none, and a used-up quota comes as a 429."""
 
 
@@ -79,12 +79,12 @@ def _list_failures(error: BaseException, causes: int = _CAUSES_MAX) -> list[_Fai
         return [_Failure(is_free=True)]
     (status, headers), code = _read_response(error), _read_code(error)
     if status >= 400:
-        status = _CODES[code] if code == "insufficient_quota" else status
+        status = STATUSES[code] if code == "insufficient_quota" else status
         is_refusal = is_free_status(status) and not getattr(error, "in_stream", False)
         return [_Failure(status, _read_backoff(error, headers), is_refusal)]
     if error.__cause__ is not None and causes:
         return _list_failures(error.__cause__, causes - 1)
-    return [_Failure(_CODES.get(code, 0))]
+    return [_Failure(STATUSES.get(code, 0))]
 
 
 def _read_response(error: Any) -> tuple[int, object]:
@@ -101,7 +101,7 @@ def _read_response(error: Any) -> tuple[int, object]:
 def _read_code(error: BaseException) -> str:
     """Of a failed response, some frameworks keep only a text."""
     for name in ("code", "provider_error_code", "type"):
-        if isinstance(code := getattr(error, name, None), str) and code in _CODES:
+        if isinstance(code := getattr(error, name, None), str) and code in STATUSES:
             return code
     return found[1] if (found := re.search(r"\bcode='?(\w+)", str(error))) else ""
 

@@ -67,7 +67,9 @@ class Steps(JournalCallableOperationBackend[Any]):
             return _Operation(super().bind(limited), partial(self._ask_model, operation))
         if operation.config_role == "model":
             return _Operation(super().bind(operation), self._do_chore)
-        as_step = self._call_tool if isinstance(operation.operation_id, ToolsetCallToolId) else self._do_chore
+        as_step: Callable[[Any, str, Body], Awaitable[object]] = self._do_chore
+        if isinstance(operation.operation_id, ToolsetCallToolId):
+            as_step = partial(self._call_tool, is_mcp=operation.operation_id.toolset_kind == "mcp")
         guarded = replace(operation, handler=partial(_run_guarded, operation, self._options))
         handler, codec = partial(_run_isolated, guarded), _OutcomeCodec(operation.result_codec)
         isolated = super().bind(replace(operation, handler=handler, result_codec=codec))
@@ -110,7 +112,7 @@ class Steps(JournalCallableOperationBackend[Any]):
             load=operation.result_codec.load,
         )
 
-    async def _call_tool(self, params: Any, name: str, run: Body) -> object:
+    async def _call_tool(self, params: Any, name: str, run: Body, *, is_mcp: bool) -> object:
         call = ToolCall(id=params.ctx.tool_call_id or "", name=params.name, arguments=ARGUMENTS.get(params.tool_args))
         is_approved = params.ctx.tool_call_approved
         record = await call_tool(
@@ -122,6 +124,7 @@ class Steps(JournalCallableOperationBackend[Any]):
             is_approved=is_approved,
             decisions=is_approved,
             non_retryable=NON_RETRYABLE_ERRORS,
+            is_mcp=is_mcp,
         )
         return record if _is_own(record) else {"kind": "tool_return", "result": record}
 

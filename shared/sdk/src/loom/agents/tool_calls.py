@@ -10,6 +10,8 @@ from difflib import get_close_matches
 from typing import Any
 
 from loom.agents.loans import Loan
+from loom.agents.mcp_forms import choose_type, make_answer
+from loom.agents.mcp_questions import Answer, Question, call_with_answers, list_questions
 from loom.agents.options import Options, ToolOptions
 from loom.agents.seams import is_strict
 from loom.errors import MessageTimeout, NotReplaySafe
@@ -32,21 +34,44 @@ async def call_tool(
     is_approved: bool,
     decisions: object = None,
     non_retryable: tuple[type[BaseException], ...] = (),
+    is_mcp: bool = False,
 ) -> Any:
     """Return the JSON values that `run` returns. In a workflow function, it runs in a step with this name.
 
     A rerun recognises the call by its tool, its arguments, and the `decisions` about it that `run` reads. With `once`,
-    the result may instead be any value that an operator has given.
+    the result may instead be any value that an operator has given. `is_mcp`: `run` only calls a tool of an MCP server,
+    so it may run again after a person has answered the tool's questions.
     """
 
-    async def attempt() -> Any:  # a step would call a lambda in a thread
-        return await run()
+    async def call_in_step(answers: tuple[Answer, ...]) -> Any:
+        async def attempt() -> Any:  # a step would call a lambda in a thread
+            return await (call_with_answers(run, answers) if is_mcp else run())
+
+        step: Step[[], Any, Any] = Step(attempt, name, non_retryable=(*non_retryable, NotReplaySafe))
+        step = with_input(step, lambda: [call.name, call.arguments, decisions, *answers])
+        return await as_tool(step, options, agent=agent, call=call, is_approved=is_approved or bool(answers))()
 
     if current_context() is None:
         return await run()
-    step: Step[[], Any, Any] = Step(attempt, name, non_retryable=(*non_retryable, NotReplaySafe))
-    step = with_input(step, lambda: [call.name, call.arguments, decisions])
-    return await as_tool(step, options, agent=agent, call=call, is_approved=is_approved)()
+    answers: tuple[Answer, ...] = ()
+    while True:
+        record = await call_in_step(answers)
+        questions = list_questions(record) if is_mcp else []
+        if not questions:
+            return record
+        for question in questions:
+            answers += ((question, await _ask_question(options, call, question)),)
+
+
+async def _ask_question(options: Options, call: ToolCall, question: Question) -> dict[str, Any]:
+    """Wait for a person's answer to the question of an MCP tool, and return it in the form for the server."""
+    shown = {"question": question["message"]}
+    if "url" in question:
+        shown["url"] = question["url"]
+    try:
+        return make_answer(question, await _ask_person(options, call, choose_type(question), shown))
+    except MessageTimeout:
+        return {"action": "cancel"}
 
 
 def as_tool(step: S, options: Options, *, agent: str, call: ToolCall, is_approved: bool) -> S:
@@ -105,14 +130,19 @@ class Denial:
 
 async def ask_approval(options: Options, call: ToolCall) -> bool | Denial:
     """Wait for a person's decision under the tool's name. Raises ValueError outside a workflow function."""
-    if (workflow := current_context()) is None:
-        raise misuse(f"the tool {call.name} needs approval, and only a workflow function can wait for that")
-    show = {"tool": call.name, "args": call.arguments}
     try:
-        with under_call(call.id):
-            answer: bool | Denial = await workflow.approval(
-                call.name, show=show, type=bool | Denial, by=options.approvers, timeout=options.approval_timeout
-            )
+        answer: bool | Denial = await _ask_person(options, call, bool | Denial, {})
     except MessageTimeout:
         return Denial("Nobody approved the call in time.")
     return answer
+
+
+async def _ask_person(options: Options, call: ToolCall, type: Any, shown: Mapping[str, str]) -> Any:
+    """Return the decision about a call, of which people see the tool, the arguments and `shown`."""
+    if (workflow := current_context()) is None:
+        raise misuse(f"the tool {call.name} needs approval, and only a workflow function can wait for that")
+    show = {"tool": call.name, "args": call.arguments, **shown}
+    with under_call(call.id):
+        return await workflow.approval(
+            call.name, show=show, type=type, by=options.approvers, timeout=options.approval_timeout
+        )

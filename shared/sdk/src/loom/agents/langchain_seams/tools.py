@@ -55,6 +55,7 @@ async def _call(original: Any, node: Any, call: Any, input_type: str, runtime: A
             is_approved=call["name"] in run.reviewed or bool(list_answers()),
             decisions=list_answers(),
             non_retryable=(UnsupportedValue,),
+            is_mcp=_is_mcp(tool),
         )
         if not _is_own(record):
             text = record if isinstance(record, str) else json.dumps(record, ensure_ascii=False)
@@ -71,6 +72,11 @@ async def _call(original: Any, node: Any, call: Any, input_type: str, runtime: A
     is_step = tool is None or (tool.metadata or {}).get("durable") is not False
     with own_branch():
         return await answer_questions(call_in_step if is_step else call_in_workflow, [call])
+
+
+def _is_mcp(tool: Any) -> bool:
+    module = getattr(getattr(tool, "coroutine", None), "__module__", None)
+    return isinstance(module, str) and module.startswith("langchain.mcp.")
 
 
 def _is_own(record: object) -> bool:

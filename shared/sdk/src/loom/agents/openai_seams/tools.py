@@ -41,15 +41,15 @@ async def _invoke(original: Any, *, function_tool: Any, context: Any, arguments:
     if not is_in_run():
         return await watch_tool(function_tool, invoke)
     with own_branch():
-        if _is_agent(function_tool) or hasattr(function_tool, IN_WORKFLOW):
+        if _has_origin(function_tool, agents.ToolOriginType.AGENT_AS_TOOL) or hasattr(function_tool, IN_WORKFLOW):
             with under_call(context.tool_call_id):
                 return await invoke()
         return await _call_in_step(invoke, function_tool, context, arguments)
 
 
-def _is_agent(tool: Any) -> bool:
+def _has_origin(tool: Any, kind: Any) -> bool:
     origin = sdk.get_function_tool_origin(tool)
-    return origin is not None and origin.type == agents.ToolOriginType.AGENT_AS_TOOL
+    return origin is not None and origin.type == kind
 
 
 async def _call_in_step(invoke: Any, tool: Any, context: Any, arguments: str) -> Any:
@@ -62,6 +62,7 @@ async def _call_in_step(invoke: Any, tool: Any, context: Any, arguments: str) ->
             run=lambda: _attempt(invoke, tool, context),
             is_approved=bool(context.is_tool_approved(tool.qualified_name, context.tool_call_id)),
             non_retryable=(ModelBehaviorError, ToolTimeoutError, UnsupportedValue),
+            is_mcp=_has_origin(tool, agents.ToolOriginType.MCP),
         )
     except StepFailed as error:
         return await _answer_failure(tool, context, error)
