@@ -1,0 +1,1 @@
+"loom > database > affectsReadiness": {default: false, types: [boolean]}

@@ -1,0 +1,2 @@
+"client > LOOM_DB_CONNECTIONS": {}
+"client > LOOM_PROXY": {}
