@@ -166,7 +166,7 @@ class Hop:
 
 def respond_in_doubt(error: StoreUnavailable, request: Request, status: int) -> Response:
     """Return the response to a write whose outcome is unknown."""
-    lost = StoreUnavailable(f"{error.detail}; the request {IN_DOUBT}", **error.extensions)
+    lost = StoreUnavailable(f"{error.detail}; the request {IN_DOUBT}", **error.extensions | {"in_doubt": True})
     return problem_response(lost, request.path, status)
 
 

@@ -57,7 +57,9 @@ class OwnNamespaces:
         with suppress(Contended):
             await self._shards.confirm(None)
         if not self._shards.placements.is_here(namespace):
-            raise StoreUnavailable(f"the namespace {namespace} has moved during the call, which {IN_DOUBT}")
+            raise StoreUnavailable(
+                f"the namespace {namespace} has moved during the call, which {IN_DOUBT}", in_doubt=True
+            )
 
     def _check_sender(self, namespace: str) -> None:
         if not self._shards.placements.is_here(namespace):

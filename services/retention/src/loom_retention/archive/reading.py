@@ -71,14 +71,19 @@ class ArchiveReader:
 
     async def _read_frame(self, frame: c.Frame) -> bytes:
         if self._bucket is None:
-            raise StoreUnavailable(f"retention can't read {frame.file}: set LOOM_ARCHIVE to the archive that has it")
+            raise StoreUnavailable(
+                f"retention can't read {frame.file}: set LOOM_ARCHIVE to the archive that has it", failed_part="archive"
+            )
         try:
             data = await self._bucket.read(frame.file, frame.offset, frame.bytes)
         except BucketUnavailable as error:
-            raise StoreUnavailable(f"retention {error}; if LOOM_ARCHIVE has changed, copy the old archive") from error
+            raise StoreUnavailable(
+                f"retention {error}; if LOOM_ARCHIVE has changed, copy the old archive", failed_part="archive"
+            ) from error
         if hashlib.sha256(data).hexdigest() != frame.sha256:
             raise StoreUnavailable(
-                f"{self._bucket.location}/{frame.file} was changed after it was archived: restore it from a backup"
+                f"{self._bucket.location}/{frame.file} was changed after it was archived: restore it from a backup",
+                failed_part="archive",
             )
         return data
 

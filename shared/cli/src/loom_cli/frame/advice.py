@@ -8,13 +8,12 @@ from loom import errors as e
 from loom.client.http.transport import HandshakeFailed, ProxyFailed, Unreachable
 from loom.kernel.model.heads import Status
 from loom.kernel.text.commands import Commands
+from loom.stores.refusals import allows_recreate, is_about_path, is_of_other_part
 from loom.variables import drop_login
 from loom_cli.exits import Exit
 
 DEFAULT_PORT = 7300
 CHECK_URL = "check that --url or LOOM_URL has the event store's port and path prefix, without /v1 or /console"
-_OF_OTHERS = ("LOOM_RETENTION_URL", "LOOM_ARCHIVE", "after it was archived", "the bucket of large values")
-"""Signs of an error in retention or a bucket, so the event store has responded."""
 _WITH_FIX = (HandshakeFailed, ProxyFailed)
 """Failed connections whose message says what to do."""
 
@@ -46,11 +45,11 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
     """Return the next step as a command or a sentence. None if the message says enough."""
     execution, commands = str(error.extensions.get("execution_id", "ID")), commands or Commands()
     match error:
-        case e.StoreUnavailable() if any(sign in error.detail for sign in _OF_OTHERS):
+        case e.StoreUnavailable() if is_of_other_part(error):
             return None
         case e.StoreUnavailable() if url is not None:
             return _advise_server(url, commands) if is_server_absent(error) else _advise_present_server(error)
-        case e.NotFound() if error.detail in (e.NO_ROUTE, e.PREFIXED_ROUTE):
+        case e.NotFound() if is_about_path(error):
             return f"{CHECK_URL}, and that the server isn't older than this command"
         case e.NotFound() if "namespace" in error.extensions:
             return "pass --namespace or set LOOM_NAMESPACE to a namespace that your API key may use"
@@ -62,7 +61,7 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
             return commands.format("approvals")
         case e.NotFound() | e.Gone():
             return commands.format("list")
-        case e.Deleted() if "recreate" in error.detail.removeprefix(execution):  # of a start
+        case e.Deleted() if allows_recreate(error):
             return "pass --recreate to loom start to use the ID again"
         case e.Deleted():
             return f"{commands.format('why', execution)}   # shows why the execution was deleted, and any archived copy"

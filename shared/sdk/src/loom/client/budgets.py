@@ -7,12 +7,13 @@ from dataclasses import dataclass, replace
 from decimal import Decimal
 from uuid import UUID
 
-from loom.errors import NO_ROUTE, Invalid, NotFound
+from loom.errors import Invalid, NotFound
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.budgets import AMOUNT_PATTERN, make_shared_id
 from loom.kernel.text.budgets import format_budget
 from loom.stores.event_store import EventStore
+from loom.stores.refusals import lacks_route
 
 CANDIDATES_SHOWN = 5
 
@@ -157,7 +158,7 @@ async def _read_pages(store: EventStore, call: c.ListBudgets) -> list[c.BudgetSt
     try:
         pages = [(await store.ask(call)).items]
     except NotFound as error:
-        if error.detail == NO_ROUTE:
+        if lacks_route(error):
             raise NotFound("this server has no budgets: upgrade it, or check its URL") from None
         raise
     while len(pages[-1]) == call.limit:

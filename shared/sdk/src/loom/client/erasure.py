@@ -9,11 +9,12 @@ from contextlib import suppress
 from typing import TypeVar
 
 from loom.clock import Duration, ms_left
-from loom.errors import NO_ROUTE, NotFound, StoreUnavailable
+from loom.errors import NotFound, StoreUnavailable
 from loom.ids import ExecutionId, Namespace
 from loom.kernel.calls import Call
 from loom.retention.erasures import Erase, Erasure, ReadErasure
 from loom.stores.event_store import EventStore
+from loom.stores.refusals import lacks_route
 
 POLL_S = 0.25
 
@@ -68,7 +69,7 @@ async def ask_about_erasures(store: EventStore, call: Call[A]) -> A:
     try:
         return await store.ask(call)
     except NotFound as error:
-        if error.detail == NO_ROUTE:
+        if lacks_route(error):
             raise NotFound("this server can't erase: upgrade it, or check its URL") from None
         raise
 

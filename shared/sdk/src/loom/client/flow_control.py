@@ -7,12 +7,13 @@ from dataclasses import asdict
 from typing import Any, TypeVar
 
 from loom.clock import Duration, ms_of
-from loom.errors import NO_ROUTE, NotFound
+from loom.errors import NotFound
 from loom.flow import Limit
 from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.kernel.calls.pauses import FRESH_MS, PauseScope
 from loom.stores.event_store import EventStore
+from loom.stores.refusals import lacks_route
 
 A = TypeVar("A")
 
@@ -51,7 +52,7 @@ class QueueMethods:
         try:
             await self.store.ask(call)
         except NotFound as error:
-            if error.detail == NO_ROUTE:
+            if lacks_route(error):
                 raise NotFound("this server has no limits and pauses: upgrade it, or check its URL") from None
             raise
 
@@ -127,6 +128,6 @@ async def ask_about_pauses(store: EventStore, call: c.Call[A]) -> A:
     try:
         return await store.ask(call)
     except NotFound as error:
-        if error.detail == NO_ROUTE:
+        if lacks_route(error):
             raise NotFound("this server can't pause executions or steps: upgrade it, or check its URL") from None
         raise

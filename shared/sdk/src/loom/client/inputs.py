@@ -6,13 +6,14 @@ from collections import Counter
 from dataclasses import replace
 
 from loom.client.values.storage import Values
-from loom.errors import NO_ROUTE, Invalid, NotFound
+from loom.errors import Invalid, NotFound
 from loom.kernel import calls as c
 from loom.kernel.inputs.comparisons import Comparison, compare_input, locate_match
 from loom.kernel.model import coded_values
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store.validation import text_form
 from loom.stores.event_store import EventStore
+from loom.stores.refusals import lacks_route
 
 CALLS_MAX = 20  # of one search, which then says how far it has looked
 PAGE_MAX = 1_000
@@ -58,7 +59,7 @@ async def _ask(store: EventStore, call: c.SearchInputs) -> c.InputSearch:
     try:
         return await store.ask(call)
     except NotFound as error:
-        if error.detail == NO_ROUTE:
+        if lacks_route(error):
             raise NotFound("this server can't search inputs: upgrade it, or check its URL") from None
         raise
 

@@ -11,10 +11,11 @@ from typing import Any, ParamSpec, TypeVar, overload
 from loom.client.outgoing import Outgoing
 from loom.client.timings import Cron, Every, read_timing
 from loom.client.workflow_ref import WorkflowRef, as_ref
-from loom.errors import NO_ROUTE, NotFound
+from loom.errors import NotFound
 from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore, iterate_pages
+from loom.stores.refusals import lacks_route
 
 P = ParamSpec("P")
 A = TypeVar("A")
@@ -101,7 +102,7 @@ async def ask_about_schedules(store: EventStore, call: c.Call[A]) -> A:
     try:
         return await store.ask(call)
     except NotFound as error:
-        if error.detail == NO_ROUTE:
+        if lacks_route(error):
             raise NotFound("this server has no schedules: upgrade it, or check its URL") from None
         raise
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 import secrets
 from typing import TypeVar
 
-from loom.errors import NO_ROUTE, NotFound
+from loom.errors import NotFound
 from loom.ids import ANY, ExecutionId, Namespace, SeenIncarnation
 from loom.kernel import calls as c
 from loom.stores.event_store import EventStore
+from loom.stores.refusals import lacks_route
 
 A = TypeVar("A")
 
@@ -30,6 +31,6 @@ async def ask_about_upcoming(store: EventStore, call: c.Call[A]) -> A:
     try:
         return await store.ask(call)
     except NotFound as error:
-        if error.detail == NO_ROUTE:
+        if lacks_route(error):
             raise NotFound("this server can't list or run upcoming work: upgrade it, or check its URL") from None
         raise

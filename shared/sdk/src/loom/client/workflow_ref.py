@@ -103,7 +103,7 @@ class WorkflowRef(Generic[P, R]):
         - `inherit_tags`: also give the child the tags with which its parent was started, but not those of `ctx.tag`
         - `label`: a text beside the child's name in the parent's timeline
         - `undo`: only for `ctx.run_child`. A step that reverses the completed child if the parent fails or is
-          cancelled. Loom fills the undo's parameters as for a step
+          cancelled. Loom fills the undo's parameters as for a step. In a loop, put each round into `ctx.saga()`
         """
         _check_flow(options.get("group"), options.get("priority"))
         if "tags" in options:

@@ -15,13 +15,14 @@ from random import SystemRandom
 from typing import Any, NamedTuple, Protocol
 
 from loom import tracing
-from loom.errors import NO_ROUTE, PREFIXED_ROUTE, Forbidden, InboxFull, Invalid, Refused, Unauthenticated
+from loom.errors import Forbidden, InboxFull, Invalid, Refused, Unauthenticated
 from loom.ids import Namespace
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.kernel.model.pages import PAGE_BYTES
 from loom.outbox.table import Entry, Row
 from loom.stores.connections import READ_ONLY, run_on
 from loom.stores.event_store import EventStore
+from loom.stores.refusals import is_about_path
 from loom.wire.codec import is_relaying
 
 POLL_S = 0.1
@@ -187,7 +188,7 @@ def _is_rejection(error: Exception) -> bool:
     """Return whether the row is at fault. A wrong key or URL of the relay must not reject every row."""
     if isinstance(error, Unauthenticated | Forbidden) or not isinstance(error, Invalid | Refused):
         return False
-    return error.detail not in (NO_ROUTE, PREFIXED_ROUTE)
+    return not is_about_path(error)
 
 
 def explain_failure(error: Exception) -> str:

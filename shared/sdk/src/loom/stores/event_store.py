@@ -15,7 +15,7 @@ from loom.kernel.calls import Call, Claims, Log, News, Reply
 from loom.kernel.model.heads import ENDED, Status
 from loom.kernel.model.hints import Envelope
 
-IN_DOUBT = "may or may not have taken effect"
+IN_DOUBT = "may or may not have taken effect"  # released clients look for these words, and not for `in_doubt`
 """The words in the error of a call that may have written. Without them, a user would start the same work twice.
 
 If they change, clients and services of different versions miss each other's.
@@ -56,14 +56,16 @@ def is_enough(found: Claims | Log | News | Reply) -> bool:
 
 def is_in_doubt(error: BaseException) -> bool:
     """Return whether the error reports that its call may have written."""
-    return isinstance(error, Contended) and IN_DOUBT in error.detail
+    if not isinstance(error, Contended):
+        return False
+    return error.extensions.get("in_doubt") is True or IN_DOUBT in error.detail  # up to 0.9.0, stores only say so
 
 
 def add_doubt(error: _E) -> _E:
     """Return an error of the same type that reports the doubt. `error` stays as it is, for its other callers."""
     if is_in_doubt(error):
         return error
-    return type(error)(f"{error.detail}; the call {IN_DOUBT}", **error.extensions)
+    return type(error)(f"{error.detail}; the call {IN_DOUBT}", **error.extensions | {"in_doubt": True})
 
 
 @contextmanager

@@ -59,6 +59,7 @@ class SharedLoop:
             self._run(run())
         finally:
             self._env = None
+            env.memory.has_test_ended = True
 
     def close(self) -> None:
         """Cancel all tasks that are left, and close the loop."""

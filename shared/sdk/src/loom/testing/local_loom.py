@@ -27,7 +27,7 @@ from loom.kernel.store.change import WriteDescription
 from loom.stores.event_store import EventStore
 from loom.testing.checked_cache import CheckedCache
 from loom.testing.crashes import CrashingStore
-from loom.testing.local_store import LocalStore
+from loom.testing.local_store import IN_TEARDOWN, LocalStore
 from loom.testing.schedule_waits import PATIENCE_S
 from loom.testing.sweeps import sweep
 from loom.testing.virtual_time import VirtualLoop
@@ -151,6 +151,8 @@ class Loom:
         `crash_at="STEP_COMPLETED"` the first event of that kind. After the lease expires, the execution continues.
         `options` are passed to `loom.Worker`. Steps with `process=True` run in threads, unless you pass `processes`.
         """
+        if self.memory.has_test_ended:
+            raise RuntimeError(f"can't start a worker, because {IN_TEARDOWN}")
         client = store if isinstance(store, Client) else self.client
         store = store.store if isinstance(store, Client) else store or self.memory
         if crash_at is not None:
@@ -183,6 +185,8 @@ class Loom:
 
         Raises NonDeterminism if the worker has cached a parked workflow whose event log can't be replayed.
         """
+        if worker not in self._beside:  # it has stopped already, as all workers have in the teardown of a fixture
+            return
         for each in (worker, *self._beside.pop(worker)):
             await self._stop(each)
 

@@ -28,6 +28,8 @@ A = TypeVar("A")
 LATENCY_S = 0.01  # of each poll; without it, time would stand still while an execution is claimed again and again
 HANGING_MS = 24 * 3600 * 1000  # a step that has run for so long without any event counts as hanging
 
+IN_TEARDOWN = "the workers of local_loom stop before any fixture is torn down: move this to the end of the test"
+
 
 class LocalStore(MemoryEventStore):
     """A store in memory on the time of the running loop.
@@ -44,6 +46,7 @@ class LocalStore(MemoryEventStore):
         self._schedule_waits = ScheduleWaits(self.rows, self._has_timer, patience_s)
         self._polls: dict[asyncio.Future[None], ExecutionId | None] = {}  # with the execution that a reader waits for
         self._leaving: set[str] = set()  # workers that are stopping
+        self.has_test_ended = False  # the workers have stopped for good, and only teardowns of fixtures are left
         self._progress_at = Instant(0)
         self._vain_polls = 0  # how often all polls for work have ended in vain
         self._was_vain = False  # nothing has changed since then
@@ -69,6 +72,8 @@ class LocalStore(MemoryEventStore):
 
     async def wait_for_change(self, reader_of: ExecutionId | None = None) -> None:
         """Wait until something may have changed. Raises Deadlock if the execution `reader_of` can never continue."""
+        if self.has_test_ended and reader_of is not None:
+            raise Deadlock(f"{reader_of} can't continue, because {IN_TEARDOWN}")
         poll: asyncio.Future[None] = asyncio.get_running_loop().create_future()
         self._polls[poll] = reader_of
         try:

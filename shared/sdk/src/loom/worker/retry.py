@@ -6,8 +6,11 @@ import math
 from asyncio import CancelledError
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
+from datetime import timedelta
+from decimal import Decimal
+from numbers import Real
 from random import Random
-from typing import Literal, TypeVar
+from typing import Literal, TypeVar, cast
 
 from loom.clock import Duration, ms_left
 from loom.errors import Fatal, RetryAfter
@@ -30,6 +33,14 @@ class _Unchosen(int):
     """The default of `max_attempts`, which doesn't limit a policy with a `duration`."""
 
 
+class _UnchosenCap(float):
+    """The default of `cap`, which gives way to a longer `initial`."""
+
+
+_ATTEMPTS = _Unchosen(5)
+_CAP_S = _UnchosenCap(30.0)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Retry:
     """A retry policy for a step, or for all steps of a workflow or worker: `@loom.step(retry=loom.Retry(8, cap=60))`.
@@ -37,12 +48,13 @@ class Retry:
     The default of five attempts ends within three seconds. To outlast an outage, write `loom.Retry(duration=3600)`.
     A step can choose a delay itself, with `loom.errors.RetryAfter`.
 
-    - `max_attempts`: how often the step may run in total, including the first attempt
+    - `max_attempts`: how often the step may run in total, including the first attempt. None needs a `duration`
     - `duration`: how long to go on after the first failure, in seconds or as a timedelta. Time without a worker counts.
       The number of attempts then has no limit, unless you pass `max_attempts`, too
-    - `initial`: the delay before the second attempt, in seconds
+    - `initial`: the delay before the second attempt, in seconds or as a timedelta
     - `factor`: how much longer each further delay is
-    - `cap`: the longest delay, in seconds
+    - `cap`: the longest delay, likewise. By default it is 30 seconds, or `initial` if that is longer. So to let delays
+      grow from a long `initial`, pass a `cap` too
     - `jitter`: draw each delay at random between 0 and that value, so that many steps don't retry at the same moment
     - `non_retryable`: exceptions that fail the step at once. loom.Fatal always does
     - `retryable`: only retry after these exceptions and RetryAfter, such as `[httpx.HTTPError]`. Any other exception
@@ -55,11 +67,11 @@ class Retry:
     `retryable` has anything but classes of exceptions.
     """
 
-    max_attempts: int = field(default=_Unchosen(5), kw_only=False)
+    max_attempts: int | None = field(default=_ATTEMPTS, kw_only=False)
     duration: Duration | None = None
-    initial: float = 0.2
+    initial: Duration = 0.2
     factor: float = 2.0
-    cap: float = 30.0
+    cap: Duration = _CAP_S
     jitter: bool = True
     non_retryable: tuple[type[BaseException], ...] = field(default=())
     retryable: Sequence[type[BaseException]] | None = None
@@ -68,15 +80,37 @@ class Retry:
     def __post_init__(self) -> None:
         if self.then not in ("fail", "block"):
             raise misuse(f"then must be 'fail' or 'block', not {self.then!r}")
-        if self.max_attempts < 1 or self.initial < 0 or self.factor < 1 or self.cap < self.initial:
-            raise misuse(
-                f"invalid retry policy: max_attempts and factor must be at least 1, initial 0 or more, "
-                f"and cap no less than initial: {self}"
-            )
+        self._check_attempts()
+        self._convert_delays()
         if self.duration is not None:
             self._check_duration(self.duration)
         if self.retryable is not None:
             object.__setattr__(self, "retryable", _read_retryable(self.retryable))
+
+    def _check_attempts(self) -> None:
+        if self.max_attempts is None and self.duration is None:
+            raise misuse(
+                "invalid retry policy: a step can't retry for ever, because each attempt is recorded: "
+                "write, for example, loom.Retry(duration=timedelta(days=7), cap=3600, then='block')"
+            )
+        if self.max_attempts is None:
+            object.__setattr__(self, "max_attempts", _ATTEMPTS)
+        for name, example in (("max_attempts", 5), ("factor", 2)):
+            number = getattr(self, name)
+            if not isinstance(number, Real | Decimal) or number < 1:
+                raise misuse(f"invalid retry policy: {name} must be at least 1, not {number!r}: write {name}={example}")
+
+    def _convert_delays(self) -> None:
+        """Keep the delays in seconds, because the policy travels as JSON to the workers of other queues."""
+        initial_s = _read_seconds("initial", self.initial)
+        if isinstance(self.cap, _UnchosenCap):
+            cap_s = max(float(self.cap), initial_s)
+        else:
+            cap_s = _read_seconds("cap", self.cap)
+        if cap_s < initial_s:
+            raise misuse(f"invalid retry policy: cap is {cap_s:g} s, but initial is {initial_s:g} s: raise the cap")
+        object.__setattr__(self, "initial", initial_s)
+        object.__setattr__(self, "cap", cap_s)
 
     def _check_duration(self, duration: Duration) -> None:
         if duration == math.inf:
@@ -117,7 +151,7 @@ class Retry:
     @property
     def _attempts_max(self) -> float:
         is_unlimited = self.duration is not None and isinstance(self.max_attempts, _Unchosen)
-        return math.inf if is_unlimited else self.max_attempts
+        return math.inf if is_unlimited else cast(int, self.max_attempts)
 
     def _left_ms(self, failing_ms: int) -> float:
         return math.inf if self.duration is None else ms_left(self.duration) - failing_ms
@@ -149,10 +183,19 @@ class Retry:
         return round(min(max(asked_ms, least_ms), self._left_ms(failing_ms)))
 
     def _ceiling_s(self, attempt: int) -> float:
+        initial_s, cap_s = cast(float, self.initial), cast(float, self.cap)
         try:
-            return min(self.cap, self.initial * self.factor ** min(attempt - 1, _DOUBLINGS_MAX))
+            return min(cap_s, initial_s * self.factor ** min(attempt - 1, _DOUBLINGS_MAX))
         except OverflowError:
-            return self.cap
+            return cap_s
+
+
+def _read_seconds(name: str, delay: object) -> float:
+    seconds = delay.total_seconds() if isinstance(delay, timedelta) else delay
+    if not isinstance(seconds, Real | Decimal) or seconds < 0:
+        fix = f"pass 0 or more seconds, or a timedelta, as in {name}=timedelta(minutes=5)"
+        raise misuse(f"invalid retry policy: {name} can't be {delay!r}: {fix}")
+    return seconds if isinstance(seconds, int | float) else float(seconds)
 
 
 def _read_retryable(option: object) -> tuple[type[BaseException], ...]:

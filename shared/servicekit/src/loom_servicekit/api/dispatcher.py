@@ -146,7 +146,8 @@ class ApiRequests:
 def _describe_misdirection(meant: bytes) -> StoreUnavailable:
     return StoreUnavailable(
         f"a call for the shard {meant[:40].decode('latin-1')} has reached a service of another one: correct LOOM_SHARD "
-        "on both sides, or the URL (LOOM_EVENT_STORE_URL, LOOM_RETENTION_URL, or that in `loom shard list`)"
+        "on both sides, or the URL (LOOM_EVENT_STORE_URL, LOOM_RETENTION_URL, or that in `loom shard list`)",
+        failed_part="address",
     )
 
 

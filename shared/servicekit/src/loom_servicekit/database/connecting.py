@@ -135,7 +135,7 @@ def _explaining(target: Target) -> Iterator[None]:
             raise ServerFull(reason) from None
         if _is_of_parameter(str(error)):
             raise ParameterRefused(reason) from None
-        raise StoreUnavailable(reason) from None
+        raise StoreUnavailable(reason, unreachable=reason.startswith(UNREACHABLE) or None) from None
 
 
 def _is_of_parameter(text: str) -> bool:

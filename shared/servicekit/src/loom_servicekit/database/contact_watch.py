@@ -62,7 +62,7 @@ class ContactWatch:
 
 async def _why_unreachable(url: str) -> str | None:
     """Return None if the server responds. The refusal of a login is a response, too."""
-    from loom_servicekit.database.connecting import NO_RESPONSE, UNREACHABLE, log_in
+    from loom_servicekit.database.connecting import NO_RESPONSE, log_in
 
     try:
         async with asyncio.timeout(LOGIN_S):
@@ -70,6 +70,6 @@ async def _why_unreachable(url: str) -> str | None:
     except TimeoutError:
         return NO_RESPONSE
     except StoreUnavailable as error:
-        return error.detail if error.detail.startswith(UNREACHABLE) else None
+        return error.detail if "unreachable" in error.extensions else None
     connection.terminate()
     return None

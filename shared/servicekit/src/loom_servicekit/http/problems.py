@@ -60,9 +60,9 @@ def respond_to_unrouted(method: str, path: str, status: int, headers: Mapping[st
     """Return the problem for an unknown path (404), or for a method that the path doesn't have (405)."""
     problem: LoomError = Invalid(f"the method {method} isn't supported here")
     if status == 404 and _PREFIXED.match(path):
-        problem = NotFound(PREFIXED_ROUTE)
+        problem = NotFound(PREFIXED_ROUTE, route="prefixed")
     elif status == 404:
-        problem = NotFound(NO_ROUTE)
+        problem = NotFound(NO_ROUTE, route="unknown")
     response = problem_response(problem, path, status)
     response.headers.update(headers or {})
     return response
@@ -104,5 +104,6 @@ _FAULT = encode(
         "detail": "the request may or may not have taken effect: check before you retry; the service's log says more",
         "code": "internal",
         "retryable": False,
+        "in_doubt": True,
     }
 )

@@ -10,7 +10,6 @@ from dataclasses import dataclass, replace
 
 from loom.client.values import Codec
 from loom.errors import (
-    NO_ROUTE,
     ExecutionGone,
     FleetBehind,
     IllegalTransition,
@@ -29,6 +28,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.late_starts import has_only_started
 from loom.kernel.model.replay_rules import REPLAY, rules_of
 from loom.stores.event_store import EventStore
+from loom.stores.refusals import lacks_route
 from loom.worker.registry import order_naturally
 from loom_cli.commands.replay import logs
 from loom_cli.commands.replay.processes import Replayer
@@ -176,7 +176,7 @@ class ReplayCheck:
         try:
             await self._store.ask(call)
         except NotFound as error:
-            if error.detail == NO_ROUTE:
+            if lacks_route(error):
                 raise FleetBehind("this server can't move executions: upgrade it first") from None
             raise
         except LeaseHeld:

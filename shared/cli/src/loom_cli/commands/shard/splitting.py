@@ -125,5 +125,5 @@ async def _exists(database_url: str) -> bool:
     try:
         (await connect(database_url)).terminate()
     except StoreUnavailable as error:
-        return "can't be reached" not in error.detail
+        return "unreachable" not in error.extensions
     return True

@@ -203,7 +203,7 @@ class HttpClient:
         except Unreachable as error:
             raise _Retryable(StoreUnavailable(f"{self._server} can't be reached: {error}")) from error
         except NoResponse as error:
-            lost = StoreUnavailable(f"no response from {self._server} ({error}); the request {IN_DOUBT}")
+            lost = StoreUnavailable(f"no response from {self._server} ({error}); the request {IN_DOUBT}", in_doubt=True)
             if isinstance(error, HungUp) and KEY_HEADER in request.headers:
                 # The server recognises the repeat by its key. Any other request could take effect twice.
                 raise _Retryable(lost, may_have_written=True) from error

@@ -72,7 +72,7 @@ class Objects:
         try:
             await self._bucket.put(name.path, data)
         except BucketUnavailable as error:
-            raise StoreUnavailable(f"the bucket of large values has failed: {error}") from error
+            raise StoreUnavailable(f"the bucket of large values has failed: {error}", failed_part="bucket") from error
         return stored
 
     async def read(self, digest: str, pointer: Pointer) -> bytes:
@@ -92,7 +92,7 @@ class Objects:
                     f"the large value {self._bucket.location}/{path} is missing: give its writer and this process the "
                     "same `large_values` or LOOM_LARGE_VALUES, or restore that object"
                 ) from None
-            raise StoreUnavailable(f"the bucket of large values has failed: {error}") from error
+            raise StoreUnavailable(f"the bucket of large values has failed: {error}", failed_part="bucket") from error
 
 
 async def _digest(data: bytes) -> str:

@@ -88,6 +88,7 @@ def _return_existing(view: View, existing: Head, call: c.Start) -> c.Started:
             f"{existing.execution_id} was deleted after it {existing.final_status}: {remedy}",
             execution_id=existing.execution_id,
             final_status=None if existing.final_status is None else str(existing.final_status),
+            may_recreate=existing.parent_incarnation is None,
         )
     first_link = view.head_of(Incarnation(existing.chain))
     first = first_event(view, first_link, call, respell=partial(respell, view, call))

@@ -5,6 +5,7 @@ A deploy may add or remove an undo, so the code and the log can differ. `take_ch
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cached_property
@@ -31,10 +32,12 @@ from loom.worker.commands.kept_payments import KeptPayments
 from loom.worker.event_loop.blocks import Block
 from loom.worker.event_loop.interest import WatchedFuture, is_unreceived
 from loom.worker.event_loop.tasks import WorkflowFuture
+from loom.worker.mistakes.findings import warn
 from loom.worker.step_options.undos import encode_sources
 
 EVENTS_PER_STEP = 2  # its start and its end
 EVENTS_OF_CHILD = 4  # of a routed step: its child's start and outcome, a park and its answer
+ROUND_MS = 23 * 3_600_000  # calls this far apart look like the rounds of a subscription; a daily loop drifts a little
 
 _OF_WORKER = RUNNING | {DebtState.WAITING}
 
@@ -97,6 +100,7 @@ class Debts:
         self._unsure: set[str] = set()  # keys, as in EXECUTION_RERUN
         self._is_past_final = False  # in a fork, or after a success: old work without a debt can't be undone
         self._ranks = count(1)
+        self._oldest: dict[str, Debt] = {}  # by the name of the step, among the calls outside all `saga` blocks
 
     @cached_property
     def kept(self) -> KeptPayments:
@@ -394,10 +398,28 @@ class Debts:
         elif "key" not in payload or not self.is_logged or is_sure:
             self._untried[debt] = event.fence
         self.is_used = True
+        self._warn_of_loop(debt)
         self.review(step)
         future.add_done_callback(lambda _: self.review(step))
         if isinstance(future, WatchedFuture):
             future.on_late_read = lambda: self.review(step)
+
+    def _warn_of_loop(self, debt: Debt) -> None:
+        """Warn if an earlier call of this step has owed its undo for a day. A program may mean that, so never block."""
+        step = debt.step
+        if debt.call is None or step.is_in_saga or step.is_repeat or step.future.is_unchecked or self.is_undo_run:
+            return
+        name = debt.call.step.name
+        oldest = self._oldest.get(name)
+        if oldest is None or oldest.state not in RUNNING:
+            self._oldest[name] = debt
+        elif self.state_of(oldest) == DebtState.OWED and (debt.since or 0) - (oldest.since or math.inf) >= ROUND_MS:
+            warn(
+                f"'{name}' runs again while an earlier call still owes its undo, so one failure or cancel would undo "
+                "them all. To undo only the current round, put each round into `async with ctx.saga():`. If you do "
+                "mean all of them, put the whole loop into one such block",
+                self._commands.loop.locate_branch(step.branch),
+            )
 
     def apply_delay(self, debt: Debt, event: Event, payload: p.StepDelayed) -> None:
         """Remember an EXECUTION_STEP_DELAYED, before the step has its new wait."""
@@ -500,6 +522,7 @@ class Debts:
     def close(self) -> None:
         """Drop all references to the workflow function."""
         self.by_step = {}
+        self._oldest = {}
         self.of_children = {}
         self.given_up = {}
         self._untried = {}

@@ -97,6 +97,7 @@ class Sagas:
         return saga
 
     def _track_command(self, command: Command) -> None:
+        command.is_in_saga = _current.get() is not None
         self._add([command], _current.get())
         if isinstance(command.request, BeginChild) and _current.get() is not None:
             self.children.add(command.id)

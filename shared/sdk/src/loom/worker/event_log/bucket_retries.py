@@ -69,7 +69,9 @@ class BucketRetries:
                 self._limits.add(limit)
                 return await self._repeat(act)
         except TimeoutError:
-            raise StoreUnavailable("the worker has stopped while it waited for the bucket of large values") from None
+            raise StoreUnavailable(
+                "the worker has stopped while it waited for the bucket of large values", failed_part="bucket"
+            ) from None
         finally:
             self._limits.discard(limit)
 
