@@ -7,8 +7,6 @@ from asyncio import CancelledError
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import timedelta
-from decimal import Decimal
-from numbers import Real
 from random import Random
 from typing import Literal, TypeVar, cast
 
@@ -97,7 +95,7 @@ class Retry:
             object.__setattr__(self, "max_attempts", _ATTEMPTS)
         for name, example in (("max_attempts", 5), ("factor", 2)):
             number = getattr(self, name)
-            if not isinstance(number, Real | Decimal) or number < 1:
+            if not _is_at_least(number, 1):
                 raise misuse(f"invalid retry policy: {name} must be at least 1, not {number!r}: write {name}={example}")
 
     def _convert_delays(self) -> None:
@@ -192,10 +190,18 @@ class Retry:
 
 def _read_seconds(name: str, delay: object) -> float:
     seconds = delay.total_seconds() if isinstance(delay, timedelta) else delay
-    if not isinstance(seconds, Real | Decimal) or seconds < 0:
+    if not _is_at_least(seconds, 0):
         fix = f"pass 0 or more seconds, or a timedelta, as in {name}=timedelta(minutes=5)"
         raise misuse(f"invalid retry policy: {name} can't be {delay!r}: {fix}")
-    return seconds if isinstance(seconds, int | float) else float(seconds)
+    return seconds if isinstance(seconds, int) else float(cast(float, seconds))
+
+
+def _is_at_least(number: object, least: int) -> bool:
+    """Return False also for anything that isn't a number, such as None or a text."""
+    try:
+        return not cast(float, number) < least
+    except TypeError:
+        return False
 
 
 def _read_retryable(option: object) -> tuple[type[BaseException], ...]:

@@ -12,7 +12,7 @@ from loom.worker.event_loop import groups
 from loom.worker.event_loop.interest import track_race
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.event_loop.message_futures import mark_read
-from loom.worker.event_loop.tasks import Interest, WorkflowTask
+from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 
 Members = list[asyncio.Future[Any]]
 SLEEP_OF_TIMEOUT = "_loom_sleep"  # the attribute of a TimeoutError with the sleep that has caused it
@@ -64,7 +64,11 @@ async def wait(
     def is_enough(_: int, member: asyncio.Future[Any]) -> bool:
         nonlocal left
         left -= member is not sleep
-        if is_of_user and isinstance(member, Interest) and getattr(member, "_log_traceback", False):
+        if (
+            is_of_user
+            and isinstance(member, WorkflowFuture | WorkflowTask)
+            and getattr(member, "_log_traceback", False)
+        ):
             # `exception()` gives the same answer, but asyncio would take that call for the function's own read.
             cast(WorkflowLoop, member.get_loop()).failed_in_waits.append(member)
             failed = True
