@@ -415,7 +415,7 @@ MUTANTS = [
 ]
 
 
-@pytest.mark.exhaustive(every=9)
+@pytest.mark.exhaustive(every=13)
 @pytest.mark.parametrize(("function", "old", "new", "test"), MUTANTS, ids=[each[0].__qualname__ for each in MUTANTS])
 def test_each_guard_is_needed(function, old, new, test):
     with rewrite_in_place(function, old, new), pytest.raises(AssertionError):

@@ -36,5 +36,8 @@ class Deadlines:
 
     def take_due(self, now: Instant) -> Command | None:
         """Remove and return the command that is due first, or None if none is due yet."""
-        first = self.due_at
-        return None if first is None or first > now else heapq.heappop(self._heap)[-1]
+        while self._heap and self._heap[0][0] <= now:
+            command = heapq.heappop(self._heap)[-1]
+            if command.open:
+                return command
+        return None

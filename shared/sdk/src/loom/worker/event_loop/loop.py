@@ -209,7 +209,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
                 close = tasks.pop().close_coroutine
                 self.watcher.call(close) if self.watcher else close()
 
-    def create_result(self) -> WorkflowFuture:
+    def create_result(self, kind: type[WorkflowFuture] = WorkflowFuture) -> WorkflowFuture:
         """Return the future for the result of a `ctx` call. Call this first in every `ctx` call.
 
         Raises Detached after `detach`, but only REFUSALS_MAX times. Then the future never completes, so that even a
@@ -217,7 +217,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         """
         if self.is_detached:
             self._refuse(Detached())
-        return self.create_future()
+        return kind(next(self._numbers), loop=self)
 
     def take_agent_branch(self) -> str | None:
         """Return the branch for an agent's run or tool call. None under older rules, whose ids count every task."""
