@@ -10,7 +10,7 @@ from unittest.mock import patch
 import pytest
 
 import loom
-from loom.client import event_logs, step_search, tracebacks
+from loom.client import event_logs, executions, step_search, tracebacks
 from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
 from loom.kernel.text.tracebacks import drop_loom_frames
@@ -134,7 +134,7 @@ async def test_search_for_causes_ends_with_the_callers_timeout(env):
     clock = asyncio.get_running_loop().time  # virtual
     began_at = clock()
 
-    with patch.object(tracebacks, "read_traceback", lambda *_: asyncio.sleep(60)), pytest.raises(loom.ExecutionFailed):
+    with patch.object(executions, "read_traceback", lambda *_: asyncio.sleep(60)), pytest.raises(loom.ExecutionFailed):
         await env.client.result("w", timeout=0.5)
 
     assert clock() - began_at < 1

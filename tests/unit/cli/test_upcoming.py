@@ -298,7 +298,7 @@ async def test_the_advice_of_needs_reruns_one_cause(shell):
         (cancels.cancel_unbegun, "(wanted or OPEN)", "OPEN", test_a_cancel_of_running_executions_leaves_the_backlog),
         (
             cancels.cancel_unbegun,
-            "error.detail != NO_ROUTE",
+            "not lacks_route(error)",
             "True",
             test_an_older_store_gets_a_cancel_for_each_execution,
         ),

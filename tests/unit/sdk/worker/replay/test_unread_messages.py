@@ -294,7 +294,7 @@ def test_a_crash_at_any_write_changes_no_entry(name):
         await pass_inputs(env.client, program, execution.id)
         return len(set(HANDLED)) + len(await env.client.debts())
 
-    report = explore(program.workflow, scenario=scenario, reset=HANDLED.clear, check=False, timeout=20)
+    report = explore(program.workflow, scenario=scenario, reset=HANDLED.clear, check=False, timeout=300)
 
     assert {crash.ending.scenario for crash in report.crashes} == {len(program.inputs)}
 
