@@ -37,6 +37,7 @@ httpRoute:
   hostnames: [loom.example.com]
   annotations: {example.com/owner: team}
 ipv6: true
+tls: {existingSecret: loom-services-tls}
 networkPolicy:
   clients:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ingress}}

@@ -50,7 +50,7 @@ SETTINGS = {
 }
 VARIABLES = (
     "LOOM_API_KEY", "LOOM_API_KEY_FILE", "LOOM_DB_CONNECTIONS", "LOOM_DB_OWNER_URL", "LOOM_NAMESPACE",
-    "LOOM_OUTBOX_URL", "LOOM_PROXY", "LOOM_TRIAL", "LOOM_URL",
+    "LOOM_OUTBOX_URL", "LOOM_PROXY", "LOOM_TLS_CA_FILE", "LOOM_TRIAL", "LOOM_URL",
 )  # fmt: skip
 """Settings of clients, workers and commands. No class declares them, so they are looked for in the source."""
 

@@ -38,27 +38,27 @@ async def problem_at(url):
     return json.loads(stderr.getvalue())
 
 
-def append_authority(folder):
-    """Run the manual's commands for `our-ca.pem`, and return the value of SSL_CERT_FILE."""
+def name_authority(folder):
+    """Run the manual's commands for `our-ca.pem`, and return the value of LOOM_TLS_CA_FILE."""
     section = (ROOT / "docs/operate/operating.md").read_text().partition("### A private authority")[2]
-    script = section.split("```")[1].removeprefix("shell") + "printenv SSL_CERT_FILE"
+    script = section.split("```")[1].removeprefix("shell") + "printenv LOOM_TLS_CA_FILE"
     return subprocess.check_output(["sh", "-ec", script], cwd=folder, text=True).strip()
 
 
 async def test_an_untrusted_certificate_has_a_fix_that_works(tmp_path, monkeypatch):
     """With the manual's commands, the request reaches the server, and a job's httpx keeps the public authorities."""
     file = write_self_signed_certificate(tmp_path / "our-ca.pem")
-    trusted = append_authority(tmp_path)
+    trusted = name_authority(tmp_path)
     context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)
     context.load_cert_chain(file)
 
     async with responding(418, context=context) as address:
         url = f"https://{address}"
         problem = await problem_at(url)
-        monkeypatch.setenv("SSL_CERT_FILE", trusted)
-        fixed = await asyncio.to_thread(loom, "list", "--url", url, cwd=tmp_path)
+        monkeypatch.setenv("LOOM_TLS_CA_FILE", trusted)
+        fixed = await asyncio.to_thread(loom, "list", "--url", url, cwd=tmp_path, LOOM_TLS_CA_FILE=trusted)
 
-    assert "to a copy of the public ones, and set SSL_CERT_FILE" in problem["detail"]
+    assert "set LOOM_TLS_CA_FILE to a file" in problem["detail"]
     assert len(httpx.create_ssl_context().get_ca_certs()) > 1
     assert problem["next"] is None
     assert "status 418" in fixed.stderr
