@@ -25,6 +25,7 @@ from loom_cli.menu import SUMMARIES
 
 _PASSED_ON = {
     "concurrency": "steps to run at the same time (default: 10)",
+    "workers": "copies of this worker, each in a process, to use several cores (default: 1)",
     "hung-threads": "hung threads that may give up their places (default: 100, or 0 with --concurrency)",
     "processes": "processes for steps with process=True; 0 uses threads (default: as cores and memory allow)",
     "lease": "time until others take over after a crash (default: 60s)",

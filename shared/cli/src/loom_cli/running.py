@@ -25,6 +25,7 @@ from loom_cli.frame.advice import exit_of_error
 from loom_cli.frame.command import Command, Connect, Session, connect, point_at
 from loom_cli.frame.output import Output, TextBlock
 from loom_cli.frame.parsing import list_env_files, parse_words
+from loom_cli.loading.copies import is_copy
 from loom_cli.menu import SUMMARIES, answer_at_once
 from loom_servicekit.observing.span_export import export_spans, is_wanted, tracing_settings
 from loom_servicekit.settings import SettingsError
@@ -92,11 +93,12 @@ def _read_arguments(command: Command, words: Sequence[str], output: Output) -> N
     """Load the files of --env-file, parse the words, and tell `output` what they mean for it."""
     env_files = list_env_files(command, words)
     output.json = "--json" in words
-    if env_files and not is_trial():  # that process has inherited the variables, and a pipe can't be read again
+    is_repeated = is_trial() or is_copy()  # such a process has inherited the variables, and a pipe can't be read again
+    if env_files and not is_repeated:
         from loom_cli.frame.env_files import load_env_files
 
         load_env_files(env_files)
-    args = parse_words(command, words, None if is_trial() else output.warn)
+    args = parse_words(command, words, None if is_repeated else output.warn)
     commands = replace(output.commands, env_files=tuple(filter(os.path.isfile, env_files)))
     output.json = args.json
     output.commands = point_at(commands, getattr(args, "url", None), getattr(args, "namespace", None))
