@@ -70,7 +70,7 @@ async def boot_behind(site: Site) -> None:
     await site.serve(variables=clock.variables)
 
     async with site.load():
-        await asyncio.sleep(5)
+        await _await_first_sweep(site)
         await clock.jump("+0")
         await asyncio.sleep(JUMP_S - 10)
     await _judge_history(site, history)
@@ -116,6 +116,7 @@ async def put_postgres_ahead(site: Site) -> None:
     await limits.begin()
 
     async with site.load():
+        await _await_first_sweep(site)
         await clock.jump("+365d")
         await limits.use()
         await asyncio.sleep(JUMP_S - 2 * SETTLE_S)
@@ -134,6 +135,7 @@ async def put_postgres_ahead(site: Site) -> None:
         await _repair(site, [sleeper])
         await limits.use()
     await _judge_history(site, history)
+    site.check("Loom deletes no old data" in site.read_log("server"), "no error has explained why nothing is deleted")
     await limits.judge()
     await site.judge_orders()
 
@@ -215,6 +217,15 @@ async def _make_history(site: Site) -> tuple[str, str]:
     await site.judge_jobs([kept, deleted])
     await site.client.store.ask(c.Delete(namespace="default", execution_id=deleted, incarnation="*"))
     return kept, deleted
+
+
+async def _await_first_sweep(site: Site) -> None:
+    """Wait until the store has the time of retention's first sweep. Only then does a jump make the next one due."""
+
+    async def has_time() -> bool:
+        return (await site.client.store.ask(c.ReadLeaderLease(name="retention.sweep"))).last_run is not None
+
+    await wait_for(has_time, every_s=1)
 
 
 async def _judge_history(site: Site, history: tuple[str, str]) -> None:
