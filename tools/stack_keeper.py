@@ -28,6 +28,7 @@ from tests.fixtures.jaeger import Jaeger, running_jaeger
 from tests.fixtures.patience import await_start
 from tests.fixtures.stack import Stack, running_stack
 
+PROC = Path("/proc")
 STATE = "state.json"
 KEEPER_LOG = "keeper.log"
 VARIABLES = "env"
@@ -110,7 +111,7 @@ def down(folder: Path) -> int:
 
 def _clean_up(state: Mapping[str, Any] | None) -> list[str]:
     """Kill the processes and remove the folders that a killed keeper has left. Returns the process ids."""
-    pids = [pid for pid, at in (state or {}).get("processes", {}).items() if read_start_ticks(int(pid)) == at]
+    pids = [pid for pid, at in (state or {}).get("processes", {}).items() if _is_same_process(int(pid), at)]
     for pid in pids:
         os.kill(int(pid), signal.SIGKILL)
     for path in (state or {}).get("folders", ()):
@@ -124,20 +125,30 @@ def _keeper(folder: Path) -> int | None:
     if state is None:
         return None
     pid = int(state["keeper"])
-    return pid if read_start_ticks(pid) == state["began"] else None
+    return pid if _is_same_process(pid, state["began"]) else None
+
+
+def _is_same_process(pid: int, began: str | None) -> bool:
+    """Without a start time, nothing shows that the id hasn't gone to a stranger's process, as after a reboot."""
+    return began is not None and read_start_ticks(pid) == began
 
 
 def _await_end(pid: int) -> None:
     first = read_start_ticks(pid)
     deadline = time.monotonic() + DOWN_S
-    while time.monotonic() < deadline and read_start_ticks(pid) == first is not None:
+    while time.monotonic() < deadline and _is_same_process(pid, first):
         time.sleep(0.05)
 
 
 def read_start_ticks(pid: int) -> str | None:
-    """Return the start time of a process in kernel ticks, or None. An id alone may belong to a new process by now."""
+    """Return the start time of a process, or None. An id alone may belong to a new process by now."""
     try:
-        return Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[19]
+        if PROC.is_dir():
+            return (PROC / f"{pid}/stat").read_text().rpartition(")")[2].split()[19]
+        # macOS has no /proc. The text of `ps` must not depend on the user's language or time zone.
+        environ = {**os.environ, "LC_ALL": "C", "TZ": "UTC"}
+        asked = subprocess.run(["ps", "-o", "lstart=", "-p", str(pid)], env=environ, capture_output=True, check=False)
+        return asked.stdout.decode().strip() or None
     except OSError:
         return None
 

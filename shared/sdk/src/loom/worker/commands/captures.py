@@ -15,7 +15,7 @@ from decimal import Decimal
 from enum import Enum
 from functools import lru_cache, partial, update_wrapper
 from itertools import islice
-from pathlib import PurePath
+from pathlib import PurePath, WindowsPath
 from types import CellType, CodeType, FunctionType
 from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
@@ -204,8 +204,13 @@ def _read_bound(function: object) -> dict[str, Any]:
 
 def _digest(value: object) -> str | None:
     """Return a digest of the value's plain members. None if it has none, like a connection."""
-    texts = [str(each) for each in islice(_list_members(value), MEMBERS_MAX) if isinstance(each, _SCALARS)]
+    texts = [_format(each) for each in islice(_list_members(value), MEMBERS_MAX) if isinstance(each, _SCALARS)]
     return hashlib.sha256(ascii(texts).encode()).hexdigest()[:12] if texts else None
+
+
+def _format(member: object) -> str:
+    # A log from Windows must replay on Linux, where the same path has forward slashes.
+    return member.as_posix() if isinstance(member, WindowsPath) else str(member)
 
 
 def _list_members(value: object) -> Iterable[object]:

@@ -35,7 +35,7 @@ class Lease:
 
     def __init__(self, credential: Credential, valid_until: float, listener: Listener) -> None:
         self.credential = credential
-        self.valid_until = valid_until  # seconds on the loop's clock
+        self.valid_until = valid_until  # seconds on the clock of the worker's loop
         self.listener = listener
         self.renewals = 0  # how many succeeded
         self.mark: str | None = None  # cursor of the last report about pending work
