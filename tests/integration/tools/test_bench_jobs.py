@@ -5,9 +5,11 @@ import sys
 import pytest
 
 from tools.bench.document import BENCHMARKS
-from tools.bench.jobs import rounds
+from tools.bench.jobs import drains, rounds
 from tools.bench.jobs.drains import Bytes
+from tools.bench.jobs.protocol import BACKLOG
 from tools.bench.jobs.section import CALL, LATENCY, JobResults, format_section, list_readme_rows
+from tools.bench.jobs.starts import ENQUEUE, IMPORT
 from tools.bench.peers import turn
 from tools.bench.peers.results import GROUPS
 from tools.bench.peers.systems import System
@@ -86,13 +88,29 @@ def test_the_page_has_latencies_and_the_bytes_that_were_measured():
     results.latency_of("postgres", LATENCY).took_ms.extend([30, 10, 20])
     results.latency_of("postgres", CALL).took_ms.append(4)
     results.throughput_of("postgres", 1, "drain").add(200, {})
+    results.throughput_of("postgres", 1, "tuned drain").add(320, {})
     results.throughput_of("celery", 1, "drain").add(400, {})
+    results.unstored["postgres", "drain"] = 10
+    results.starts.update({("celery", IMPORT): [180, 170, 900], ("celery", ENQUEUE): [300]})
 
     section = " ".join(format_section(results).split())
 
     assert "| Loom on Postgres | 20.0 | 30.0 | 4.0 |" in section
-    assert "| Loom on Postgres | 200 | 200 | 4,500 | 3,000 |" in section
-    assert "| Celery | 400 | 400 | | |" in section
+    assert "| Loom on Postgres | 200 | 200 | 10 | 4,500 | 3,000 |" in section
+    assert "| Loom on Postgres, `--concurrency 64` | 320 | 320 | | | |" in section
+    assert "| Celery | 400 | 400 | | | |" in section
+    assert "| Celery | 180 | 300 |" in section
+
+
+def test_a_backlog_only_ends_with_its_last_stored_result(tmp_path, monkeypatch):
+    """Here all jobs have run at the first look, and the system stores them in batches."""
+    monkeypatch.setattr(drains, "LOOK_S", 0)
+    (tmp_path / "marks").write_text("a ran 1 1\n" * BACKLOG)
+    stored = [BACKLOG, BACKLOG - 1, BACKLOG - 95]
+
+    _, unstored = drains.watch(tmp_path / "marks", stored.pop, tmp_path / "log")
+
+    assert (unstored, stored) == (95, [])
 
 
 def test_the_readme_has_the_worst_ratio_of_all_shapes():

@@ -1,21 +1,22 @@
-"""The shape `drain`: a client starts a backlog of jobs, and then a worker with the default settings runs them."""
+"""The shape `drain`: a client starts a backlog of jobs, and then a worker runs them."""
 
 from __future__ import annotations
 
 import secrets
 import time
+from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
 from tools.bench.jobs.protocol import BACKLOG, IN_FLIGHT
+from tools.bench.jobs.stored import counting_stored
 from tools.bench.peers.marks import MarkMissing, read_marks
 from tools.bench.peers.programs import LATE_S, running_programs
 from tools.bench.peers.protocol import Order
 from tools.bench.peers.systems import System
 from tools.bench.queries import read_number
 
-LOOK_S = 0.25  # more frequent reads of the marks would take CPU time from the worker
-SETTLE_S = 1  # a queue may store the ends of its jobs in batches
+LOOK_S = 0.02  # more frequent looks would take CPU time from the worker
 
 SIZE = "SELECT sum(pg_total_relation_size(relid)) FROM pg_stat_user_tables"
 
@@ -28,39 +29,58 @@ class Bytes:
     compacted: int
 
 
-def drain(system: System, folder: Path) -> float:
-    """Return the jobs per second, from the first job to the last. Raises MarkMissing if a job doesn't run."""
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Drain:
+    """`rate`: jobs per second, from the first job's run to the last stored end.
+
+    `unstored`: the most jobs that had run at one moment without a stored end. A crash at that moment repeats them.
+    """
+
+    rate: float
+    unstored: int
+
+
+def drain(name: str, system: System, folder: Path, *, earlier: int = 0) -> Drain:
+    """Run a backlog, behind so many `earlier` jobs. Raises MarkMissing unless all jobs run and are stored."""
     marks = folder / "marks"
     marks.write_text("")
     log = folder / "programs.log"
-    order = Order(shape="drain", batch=secrets.token_hex(4), seconds=LATE_S, in_flight=IN_FLIGHT, most=BACKLOG)
+    order = Order(
+        shape="drain", batch=secrets.token_hex(4), seconds=LATE_S, in_flight=IN_FLIGHT, most=BACKLOG - earlier
+    )
     with running_programs(system, 0, marks, log) as programs:
         (client,) = programs.clients
         client.read_line()  # "ready"
         client.send(order)
         client.receive(0)
-    with running_programs(system, 1, marks, log, clients=0):
-        times = _wait_for_jobs(marks, order.batch, log)
-        time.sleep(SETTLE_S)
-    return (BACKLOG - 1) / (max(times) - min(times))
+    with counting_stored(name, system) as count_stored:
+        before = count_stored()
+        with running_programs(system, 1, marks, log, clients=0):
+            ended_at, unstored = watch(marks, lambda: count_stored() - before, log)
+    began_at = min(found["ran"] for found in read_marks(marks, order.batch).values())
+    return Drain(rate=BACKLOG / (ended_at - began_at), unstored=unstored)
 
 
-def drain_and_weigh(system: System, folder: Path) -> tuple[float, Bytes]:
-    """Also return the bytes of a job. The system's tables must be empty, or the jobs would fill their gaps."""
+def drain_and_weigh(name: str, system: System, folder: Path, *, earlier: int) -> tuple[Drain, Bytes]:
+    """Also return the bytes of a job. The system's tables must be nearly empty, or the jobs would fill their gaps."""
     assert system.database is not None
     empty = read_number(system.database, SIZE, after="VACUUM FULL")
-    rate = drain(system, folder)
+    drained = drain(name, system, folder, earlier=earlier)
     grown = read_number(system.database, SIZE) - empty
     compacted = read_number(system.database, SIZE, after="VACUUM FULL") - empty
-    return rate, Bytes(grown=grown // BACKLOG, compacted=compacted // BACKLOG)
+    return drained, Bytes(grown=grown // BACKLOG, compacted=compacted // BACKLOG)
 
 
-def _wait_for_jobs(marks: Path, batch: str, log: Path) -> list[float]:
-    """Return the time at which each job has run."""
+def watch(marks: Path, count_stored: Callable[[], int], log: Path) -> tuple[float, int]:
+    """Return the time at which all jobs had run and were stored, and the most that had only run."""
     deadline = time.monotonic() + LATE_S
-    while marks.read_bytes().count(b" ran ") < BACKLOG and time.monotonic() < deadline:
+    unstored = 0
+    while True:
+        ran = marks.read_bytes().count(b" ran ")  # first, so that a slow look can't count against a system
+        stored = count_stored()
+        unstored = max(unstored, ran - stored)
+        if min(ran, stored) >= BACKLOG:
+            return time.monotonic(), unstored
+        if time.monotonic() > deadline:
+            raise MarkMissing(f"of {BACKLOG} jobs, {ran} have run and {stored} are stored: {log.read_text()[-4000:]}")
         time.sleep(LOOK_S)
-    times = [found["ran"] for found in read_marks(marks, batch).values() if "ran" in found]
-    if len(times) < BACKLOG:
-        raise MarkMissing(f"only {len(times)} of {BACKLOG} jobs of the backlog have run: {log.read_text()[-4000:]}")
-    return times

@@ -8,7 +8,8 @@ from pathlib import Path
 
 from tools.bench.jobs.drains import drain, drain_and_weigh
 from tools.bench.jobs.protocol import GAP_MS, IN_FLIGHT
-from tools.bench.jobs.section import CALL, LATENCY, NAMES, JobResults
+from tools.bench.jobs.section import CALL, DRAINS, LATENCY, NAMES, JobResults
+from tools.bench.jobs.starts import measure_start
 from tools.bench.peers.marks import list_processes
 from tools.bench.peers.systems import System
 from tools.bench.peers.turn import Measured, Turn, run_turn
@@ -23,18 +24,26 @@ def run_round(systems: Mapping[str, Sequence[System]], seconds: float, folder: P
     for name, forms in systems.items():
         for system in forms:
             print(f"{NAMES[name]}: {', '.join(system.shapes)}", file=sys.stderr)
-            if "drain" in system.shapes:
+            if system.shapes[0] in DRAINS:
                 _add_drain(name, system, folder / name, results)
             else:
                 _add_turn(name, system, seconds, folder / name, results)
 
 
 def _add_drain(name: str, system: System, folder: Path, results: JobResults) -> None:
-    if system.database is None or name in results.sizes:
-        rate = drain(system, folder)
+    (shape,) = system.shapes
+    if shape == "drain":
+        for span, cpu_ms in measure_start(name, system).items():
+            results.starts.setdefault((name, span), []).append(cpu_ms)
+        earlier = 1  # the job of that measurement
     else:
-        rate, results.sizes[name] = drain_and_weigh(system, folder)
-    results.throughput_of(name, 1, "drain").add(rate, {})
+        earlier = 0
+    if system.database is None or name in results.sizes:
+        drained = drain(name, system, folder, earlier=earlier)
+    else:
+        drained, results.sizes[name] = drain_and_weigh(name, system, folder, earlier=earlier)
+    results.throughput_of(name, 1, shape).add(drained.rate, {})
+    results.unstored[name, shape] = max(drained.unstored, results.unstored.get((name, shape), 0))
 
 
 def _add_turn(name: str, system: System, seconds: float, folder: Path, results: JobResults) -> None:

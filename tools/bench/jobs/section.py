@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import statistics
 import time
 from dataclasses import dataclass, field
 from importlib.metadata import version
@@ -10,6 +11,7 @@ from pathlib import Path
 from tools.bench.document import format_range, format_table
 from tools.bench.jobs.drains import Bytes
 from tools.bench.jobs.protocol import BACKLOG, IN_FLIGHT, PROCESSES, THREADS
+from tools.bench.jobs.starts import ENQUEUE, IMPORT
 from tools.bench.peers.environment import REDIS
 from tools.bench.peers.machine import (
     describe_cpu,
@@ -33,6 +35,9 @@ NAMES = {
 PEERS = ("celery", "procrastinate", "dbos", "pgqueuer")
 TITLES = {"job": "One job", "process": "One job in a process"}
 OF_SHAPE = {"job": "in threads", "process": "in processes", "drain": "a backlog, with default settings"}
+DRAINS = {"drain": "", "tuned drain": f", `--concurrency {THREADS}`"}
+"""The shapes of the backlog, with the words after the system's name."""
+
 IN_README = Systems(forms=("loom", "postgres"), peers={peer: NAMES[peer] for peer in PEERS})
 YARDSTICKS = {"job": "procrastinate", "process": "celery"}
 """The system by whose rate the table of a shape divides all rates."""
@@ -46,9 +51,11 @@ CALL = "the start's call"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class JobResults(Results):
-    """The results of a run, with the bytes of a job in each system that uses Postgres."""
+    """The results of a run."""
 
-    sizes: dict[str, Bytes] = field(default_factory=dict)
+    sizes: dict[str, Bytes] = field(default_factory=dict)  # of a job, in each system that uses Postgres
+    unstored: dict[tuple[str, str], int] = field(default_factory=dict)  # by system and shape; see `Drain`
+    starts: dict[tuple[str, str], list[float]] = field(default_factory=dict)  # CPU milliseconds, by system and program
 
 
 def describe_run(folder: Path, seconds: float) -> dict[str, str]:
@@ -75,6 +82,8 @@ def format_section(results: JobResults) -> str:
         parts += ["**From the start to the job,** with one job at a time", _format_latencies(results)]
     if "drain" in measured:
         parts += [f"**A backlog of {BACKLOG:,} jobs,** for a worker with the default settings", _format_drains(results)]
+    if results.starts:
+        parts += ["**The CPU time of a new process** that only imports, or starts one job", _format_starts(results)]
     return "\n\n".join([*parts, format_facts(results)])
 
 
@@ -103,11 +112,22 @@ def _format_latencies(results: Results) -> str:
 def _format_drains(results: JobResults) -> str:
     rows = []
     for each in results.throughput:
-        if each.shape == "drain":
-            size = results.sizes.get(each.system)
+        if each.shape in DRAINS:
+            size = results.sizes.get(each.system) if each.shape == "drain" else None
             sizes = [f"{size.grown:,}", f"{size.compacted:,}"] if size else ["", ""]
-            rows.append([NAMES[each.system], f"{each.rate:.0f}", format_range(each.rates, "{:.0f}".format), *sizes])
-    return format_table(("system", "jobs/s", "least to most", "bytes for each job", "after `VACUUM FULL`"), rows)
+            rates = [f"{each.rate:.0f}", format_range(each.rates, "{:.0f}".format)]
+            unstored = str(results.unstored.get((each.system, each.shape), ""))
+            rows.append([NAMES[each.system] + DRAINS[each.shape], *rates, unstored, *sizes])
+    heads = ("system", "jobs/s", "least to most", "a crash could repeat", "bytes for each job", "after `VACUUM FULL`")
+    return format_table(heads, rows)
+
+
+def _format_starts(results: JobResults) -> str:
+    rows = [
+        [NAMES[system], *(f"{statistics.median(results.starts[system, span]):.0f}" for span in (IMPORT, ENQUEUE))]
+        for system in dict.fromkeys(system for system, _ in results.starts)
+    ]
+    return format_table(("system", f"{IMPORT}, ms", f"{ENQUEUE}, ms"), rows)
 
 
 def _format_shape(results: Results, shape: str) -> str:

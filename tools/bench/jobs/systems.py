@@ -43,7 +43,11 @@ def _describe_loom(system: System, url: str) -> Forms:
     worker = (*COMMAND, "run", LOOM, f"--url={url}")
     tuned = (*worker, f"--concurrency={THREADS}", f"--processes={PROCESSES}")
     system = replace(system, client=(sys.executable, "-m", LOOM, url))
-    return [replace(system, worker=worker, shapes=("drain",)), replace(system, worker=tuned, shapes=("job", "process"))]
+    return [
+        replace(system, worker=worker, shapes=("drain",)),
+        replace(system, worker=tuned, shapes=("tuned drain",)),
+        replace(system, worker=tuned, shapes=("job", "process")),
+    ]
 
 
 @contextmanager

@@ -25,6 +25,7 @@ from itertools import count, islice, takewhile
 CHILDREN, MANY_CHILDREN, MESSAGES = 5, 500, 200
 TENANTS, TENANT_LIMIT = 8, 2
 SLOW_S = 0.2
+THINK_S = 0.02
 GC_THRESHOLDS = (50_000, 20, 100)  # those of `loom run`
 POINTS = {
     "three": ("first", "second", "third"),
@@ -40,10 +41,14 @@ POINTS = {
     "sleep": ("slept",),
     "message": ("woken", "received"),
     "conversation": tuple(f"reply-{number}" for number in range(MESSAGES)),
+    "thinking": tuple(f"reply-{number}" for number in range(MESSAGES)),
     "backlog": ("sent", *(f"reply-{number}" for number in range(MESSAGES))),
     "fanout": (*(f"child-{number}" for number in range(MANY_CHILDREN)), "parent"),
 }
-"""The shapes of workflows, and the marks that each workflow must leave. `slow` has the code of `children`."""
+"""The shapes of workflows, and the marks that each workflow must leave."""
+
+VARIANTS = {"slow": "children", "thinking": "conversation"}
+"""The shapes that have the code of another shape. Only the workflow's id tells them apart."""
 
 JOB_POINTS = {"job": ("ran",), "process": ("ran",), "drain": ("ran",)}
 """The same for the shapes of `tools.bench.jobs`: one job in a thread, one in a process, and one of a backlog."""
@@ -123,6 +128,8 @@ async def converse(workflow: str, send: Callable[[int], Awaitable[object]]) -> N
             await send(number)
             while int(await asyncio.get_running_loop().sock_recv(line, 16)) < number:
                 pass  # a step has run again
+            if "-thinking-" in workflow:
+                await asyncio.sleep(THINK_S)
 
 
 @contextmanager
@@ -159,8 +166,8 @@ async def take_orders(run: Run) -> None:
 
 async def _carry_out(order: Order, run: Run) -> Report:
     """Keep so many workflows in flight until the time is over, and wait for the last of them."""
-    if order.shape == "slow":
-        order = replace(order, shape="children", batch=f"{order.batch}-slow")
+    if order.shape in VARIANTS:
+        order = replace(order, shape=VARIANTS[order.shape], batch=f"{order.batch}-{order.shape}")
     began = time.monotonic()
     numbers = takewhile(lambda _: time.monotonic() < began + order.seconds, islice(count(), order.most))
     ended = 0

@@ -24,6 +24,7 @@ REASONS = {
     "slow": "The end of a slow child passes the outbox, the bus and the supervisor",
     "message": _MESSAGE,
     "conversation": _MESSAGE,
+    "thinking": _MESSAGE,
     "backlog": "The commit for a message has three events: the last step's result, the message and the next start",
     "order": _VALUES,
     "models": _VALUES,

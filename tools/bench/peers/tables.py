@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from tools.bench.document import format_range, format_table
 from tools.bench.peers.marks import SPANS
-from tools.bench.peers.protocol import MANY_CHILDREN, MESSAGES, SLOW_S, TENANT_LIMIT, TENANTS
+from tools.bench.peers.protocol import MANY_CHILDREN, MESSAGES, SLOW_S, TENANT_LIMIT, TENANTS, THINK_S
 from tools.bench.peers.results import GROUPS, Results, Throughput
 
 NAMES = {
@@ -38,6 +38,7 @@ HEADLINE = "order"
 
 LONG_SHAPES = {
     "conversation": f"A conversation of {MESSAGES} messages",
+    "thinking": f"A conversation of {MESSAGES} messages, with {THINK_S * 1000:.0f} ms between them",
     "backlog": f"A backlog of {MESSAGES} messages",
     "fanout": f"A parent with {MANY_CHILDREN} children",
 }
