@@ -44,7 +44,7 @@ def run_python(program, folder):
     ("program", "unused"),
     [
         pytest.param(COMMAND.format(["--help"]), {"loom", "asyncio"}, id="help"),
-        pytest.param(WORKFLOW, {"aiohttp", "loom_cli", *OF_THE_LIBRARY}, id="workflow"),
+        pytest.param(WORKFLOW, {"aiohttp", "loom_cli", "loom.worker.runner", *OF_THE_LIBRARY}, id="workflow"),
         pytest.param(COMMAND.format(["list", "-h"]), {"loom_cli.commands.show", *OF_THE_LIBRARY}, id="command"),
         pytest.param(LIBRARY, {"jwt", "loom_cli"}, id="library"),
     ],
@@ -86,3 +86,13 @@ print(loom.wait(loom.Client(MemoryEventStore()).start(loom.workflow_ref("order")
     done = run_python(program, tmp_path)
 
     assert (done.stderr, done.stdout) == ("", "o\n")
+
+
+@pytest.mark.exhaustive
+def test_names_that_are_loaded_on_first_use_are_listed_and_exported(tmp_path):
+    """`help`, an editor's completion and `import *` find them."""
+    program = "import loom; assert {*loom.__all__} <= {*dir(loom)}; from loom import *; print(Worker, embedded)"
+
+    done = run_python(program, tmp_path)
+
+    assert (done.returncode, "loom.worker.runner.Worker" in done.stdout) == (0, True), done.stderr

@@ -1,6 +1,12 @@
-"""Durable execution for Python: decorate async functions with `@loom.workflow` and `@loom.step`."""
+"""Durable execution for Python: background jobs and workflows that survive crashes.
+
+Decorate a function with `@loom.job`, or write a `@loom.workflow` that calls functions with `@loom.step`.
+
+The manual comes with the package. In a shell, `loom docs` lists its pages, and `loom docs rate limit` searches it.
+"""
 
 import importlib as _importlib
+import typing as _typing
 
 from loom import old_spellings
 from loom.client.background import wait
@@ -9,7 +15,6 @@ from loom.client.executions import Client
 from loom.client.timings import Cron, Every
 from loom.client.values import Codec
 from loom.client.workflow_ref import workflow_ref
-from loom.embedding import embedded
 from loom.errors import (
     ChildFailed,
     Detached,
@@ -26,9 +31,12 @@ from loom.worker.jobs import job
 from loom.worker.rates import Rate
 from loom.worker.registry import workflow
 from loom.worker.retry import Retry
-from loom.worker.runner import Worker, run_worker
 from loom.worker.steps import step
 from loom.worker.this_step import this_step
+
+if _typing.TYPE_CHECKING:
+    from loom.embedding import embedded
+    from loom.worker.runner import Worker, run_worker
 
 __all__ = [
     "ChildFailed",
@@ -60,12 +68,22 @@ __all__ = [
     "workflow_ref",
 ]
 
+# Most programs only define and enqueue work, so they needn't wait for the code that runs it, or for these modules.
+_RUNNERS = {"Worker": "loom.worker.runner", "run_worker": "loom.worker.runner", "embedded": "loom.embedding"}
+_MODULES = ("agents", "django", "flow", "metrics", "receipts", "reruns", "subjects", "testing")
+
 
 def _import_on_use(name: str) -> object:
-    """Return a public module that `import loom` leaves out, such as `loom.receipts`. Raises AttributeError."""
-    if name not in ("agents", "django", "flow", "receipts", "reruns", "subjects", "testing"):
-        raise AttributeError(f"module 'loom' has no attribute {name!r}")
-    return _importlib.import_module(f"loom.{name}")
+    """Return a name that `import loom` leaves out, such as `loom.Worker` or `loom.receipts`. Raises AttributeError."""
+    if name in _RUNNERS:
+        return getattr(_importlib.import_module(_RUNNERS[name]), name)
+    if name in _MODULES:
+        return _importlib.import_module(f"loom.{name}")
+    raise AttributeError(f"module 'loom' has no attribute {name!r}")
+
+
+def __dir__() -> list[str]:
+    return [*globals(), *_RUNNERS]
 
 
 globals()["__getattr__"] = _import_on_use  # unseen by type checkers, which would accept any name

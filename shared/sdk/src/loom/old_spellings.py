@@ -25,7 +25,6 @@ from loom.wire.old_spellings import rename
 from loom.worker.context import Context
 from loom.worker.registry import Workflow
 from loom.worker.retry import DEFAULT_RETRY, NO_RETRY, Retry
-from loom.worker.runner import Worker
 from loom.worker.steps import Step
 from loom.worker.this_step import this_step
 
@@ -72,10 +71,14 @@ def install(package: dict[str, Any]) -> None:
     _wrap(Client, "start", _start)
     _wrap(Client, "send", _send)
     _wrap(Retry, "__init__", _make_retry)
-    _wrap(Worker, "__init__", _make_worker)
     for path, module in _MOVED_MODULES.items():
         parent, _, name = path.rpartition(".")
         setattr(sys.modules[parent], name, sys.modules.setdefault(path, module))
+
+
+def install_in_worker(worker: type[Any]) -> None:
+    """Add the old spellings to the class `Worker`, which `import loom` doesn't load."""
+    _wrap(worker, "__init__", _make_worker)
 
 
 def show_warnings() -> None:
