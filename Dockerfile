@@ -12,7 +12,10 @@ RUN python3 -m venv /opt/tools \
  && python3 -m venv --without-pip /opt/loom \
  && /opt/tools/bin/pip --python /opt/loom/bin/python install --quiet --no-compile --require-hashes --only-binary :all: \
       -r image.txt
-COPY pyproject.toml README.md LICENSE ./
+COPY pyproject.toml README.md SECURITY.md CHANGELOG.md LICENSE ./
+COPY docs docs
+COPY examples examples
+COPY charts charts
 COPY shared shared
 COPY services services
 RUN /opt/tools/bin/pip wheel --quiet --no-deps --no-build-isolation --wheel-dir /wheels . \

@@ -5,6 +5,7 @@ The site has every Markdown file of the repository at its own path, so the same 
 
 import re
 import shutil
+import sys
 from importlib.metadata import version as read_version
 from pathlib import Path
 from typing import Any
@@ -13,6 +14,9 @@ from docutils import nodes
 from sphinx.addnodes import pending_xref
 from sphinx.application import Sphinx
 from sphinx.util import logging
+
+sys.path.insert(0, str(Path(__file__).parents[1]))
+from tools.generate import site
 
 project = "Loom"
 release = read_version("loom-durable")
@@ -27,7 +31,8 @@ smartquotes = False  # they would turn the hyphens of a flag into a dash
 
 html_theme = "furo"
 html_title = "Loom"
-html_static_path = html_css_files = ["site.css"]
+html_css_files = ["site.css"]
+html_static_path = ["site.css", "searchtools.js"]  # the script replaces the search of Sphinx
 html_show_copyright = False
 html_copy_source = False
 
@@ -47,6 +52,7 @@ def setup(app: Sphinx) -> None:
     app.connect("doctree-read", unlink_folders)
     app.connect("html-page-context", fold_navigation, priority=900)
     app.connect("build-finished", write_first_page)
+    app.connect("build-finished", write_for_readers)
 
 
 def add_navigation(app: Sphinx, name: str, source: list[str]) -> None:
@@ -83,6 +89,13 @@ def write_first_page(app: Sphinx, error: Exception | None) -> None:
     if error is None:
         page = (app.outdir / f"{root_doc}.html").read_text("utf-8")
         (app.outdir / "index.html").write_text(page.replace("<head>", f'<head><base href="{root_doc}.html">'), "utf-8")
+
+
+def write_for_readers(app: Sphinx, error: Exception | None) -> None:
+    """Add the search's index, and the pages as Markdown for language models."""
+    if error is None:
+        site.write_search_index(app.outdir, nodes.make_id)
+        site.write_markdown(app.outdir)
 
 
 def copy_pictures(app: Sphinx, name: str, source: list[str]) -> None:

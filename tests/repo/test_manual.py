@@ -7,6 +7,7 @@ from tests.fixtures.paths import ROOT
 from tests.repo.tree import read_texts
 
 DOCS = ROOT / "docs"
+PATH_WORDS_MAX = 7_500
 SHIFTS = {"": 0, "KiB": 10, "MiB": 20}
 
 NAMED_BY_RELEASES = (
@@ -16,12 +17,19 @@ NAMED_BY_RELEASES = (
     "docs/failover.md",
     "docs/kafka.md",
     "docs/openapi.json",
+    "docs/operate/access.md",
+    "docs/operate/failover.md",
+    "docs/operate/kafka.md",
+    "docs/operate/operating.md#behind-a-proxy",
+    "docs/operate/postgres.md#long-snapshots",
+    "docs/operate/upgrading.md",
     "docs/operating.md#behind-a-proxy",
     "docs/postgres.md#long-snapshots",
     "docs/proxies.md",
     "docs/shards-routing.md",
     "docs/tags.md#find-a-child-by-a-tag",
     "docs/upgrading.md",
+    "docs/workflows/child-names.md",
 )
 """Places that installations of earlier releases print or link to. Their operators read today's manual to upgrade."""
 
@@ -37,9 +45,22 @@ def test_the_page_of_limits_has_the_defaults():
     assert shown == {name: getattr(Limits(), name) for name in shown}
 
 
+def test_each_of_the_three_paths_is_short():
+    """A reader must get to production in one sitting. Leave something out, and don't compress the rest."""
+    paths = re.split(r"^## ", (DOCS / "index.md").read_text("utf-8"), flags=re.MULTILINE)[1:4]
+    lengths = []
+    for path in paths:
+        pages = re.findall(r"\]\(([^)#]+\.md)\)", path)
+        lengths.append(sum(len((DOCS / page).read_text("utf-8").split()) for page in pages))
+
+    assert all(2_000 < length <= PATH_WORDS_MAX for length in lengths), lengths
+
+
 def list_places(text):
     """Return the files of the manual that a text names by their path, each with its anchor."""
-    return re.findall(r"(?<![\w/])docs/[\w/-]+\.\w+(?:#[\w-]+)?", text)
+    commands = re.findall(r"`loom docs ([\w-]+/[\w/-]+)(#[\w-]+)?`", text)
+    paths = re.findall(r"(?<![\w/])docs/[\w/-]+\.\w+(?:#[\w-]+)?", text)
+    return paths + [f"docs/{name}.md{anchor}" for name, anchor in commands]
 
 
 def has_place(place):
@@ -67,7 +88,11 @@ def test_each_page_that_a_message_names_exists():
 
 def test_no_message_names_a_page_that_has_moved():
     """The old path only leads to the new one."""
-    moved = {f"docs/{page.name}" for page in DOCS.glob("*.md")} - {"docs/index.md", "docs/alerts.md"}
+    moved = {f"docs/{page.name}" for page in DOCS.glob("*.md")} - {
+        "docs/index.md",
+        "docs/alerts.md",
+        "docs/how-do-i.md",
+    }
 
     assert [(path, place) for path, place in list_named_places() if place.partition("#")[0] in moved] == []
 

@@ -54,10 +54,10 @@ async def loom_command(http, *words):
 async def test_starts_that_cannot_run_are_refused_with_a_remedy():
     """The arguments are checked against the version that the execution would get."""
     expected = {
-        "gret": (404, "no worker of the queue default knows the workflow gret: use greet, which has the nearest name"),
-        "xyz": (404, "knows the workflow xyz: use one that they know, such as greet"),
-        "greet@7": (404, "knows the workflow greet@7: use greet@2"),
-        "bill": (404, "knows the workflow bill: start it on the queue billing"),
+        "gret": (404, "no worker on queue 'default' runs workflow 'gret': did you mean 'greet'?"),
+        "xyz": (404, "runs workflow 'xyz': the workers there run greet"),
+        "greet@7": (404, "runs workflow 'greet@7': use greet@2"),
+        "bill": (404, "runs workflow 'bill': start it on queue 'billing'"),
         "greet": (422, "names should be a list, not a single value; to pass all this as one argument, put it into"),
     }
     async with open_door(greet, greet_all) as http:

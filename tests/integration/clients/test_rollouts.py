@@ -78,9 +78,9 @@ async def test_arguments_are_checked_against_the_version_that_the_id_draws():
         await await_schemas(http, 2)
         assert "get greet@1, and 50% get greet@2" in await command(http, "rollout set greet@2 --percent 50")
 
-        assert "don't fit greet@2(names)" in (await start(ids[True], "Ada"))["detail"]
-        assert "don't fit greet@1(name)" in (await start(ids[False], ["Ada"]))["detail"]
-        assert "don't fit greet@2" in await command(http, "schedule set daily greet Ada --every 1d")
+        assert "don't match greet@2(names)" in (await start(ids[True], "Ada"))["detail"]
+        assert "don't match greet@1(name)" in (await start(ids[False], ["Ada"]))["detail"]
+        assert "don't match greet@2" in await command(http, "schedule set daily greet Ada --every 1d")
         assert (await start(ids[False], "Ada"))["result"] == "Hello, Ada"
         for _ in range(2):
             assert (await start(ids[True], ["Ada", "Bo"]))["result"] == "Hello, Ada and Bo"

@@ -122,14 +122,14 @@ async def test_a_wait_that_is_over_says_what_the_execution_waits_for():
         response = await http.post("/workflows/order?id=a&wait=10ms")
 
     assert (response.status_code, response.json()["status"]) == (202, "pending")
-    assert "none polls the queue default" in response.json()["why"]
+    assert "no worker on queue 'default'" in response.json()["why"]
 
 
 async def test_a_delayed_start_says_when_it_runs(http):
     """A worker polls, but that isn't what the execution waits for."""
     await http.post(SAME, params=WAIT)
 
-    assert "can be claimed in" in (await http.post(SAME, params={"delay": "1h", "wait": "0s"})).json()["why"]
+    assert "is delayed for another" in (await http.post(SAME, params={"delay": "1h", "wait": "0s"})).json()["why"]
 
 
 async def test_a_start_has_the_group_and_priority_of_its_query():

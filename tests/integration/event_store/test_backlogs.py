@@ -51,4 +51,4 @@ async def test_only_one_replica_logs_backlog_warnings(caplog: pytest.LogCaptureF
             await replica.step()
 
     assert len(caplog.messages) == 1
-    assert "none polls the queue default for w@0" in caplog.messages[0]
+    assert "no worker on queue 'default' runs 'w@0'" in caplog.messages[0]

@@ -36,4 +36,4 @@ async def test_a_full_disk_is_named_until_no_write_has_failed_for_a_while(tmp_pa
                 assert "the disk is full" in (await http.get(page, follow_redirects=True)).text
 
         monkeypatch.setattr(sqlite_store, "FAILED_WRITE_S", 0)
-        assert "none polls" in (await store.ask(WHY)).sentence
+        assert "no worker on queue" in (await store.ask(WHY)).sentence

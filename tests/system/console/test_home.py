@@ -66,7 +66,7 @@ async def test_home_lists_the_failed_and_not_the_healthy(shop):
 
     text = words(page)
     assert "4 things need attention" in text
-    assert "Going on without you: 9 listening for a message." in text
+    assert "In progress: 9 waiting for a message." in text
     assert "cancel" not in text
     assert re.search("code has changed.*Declined.*shop.py:12 in charge.*nightly@0 has no worker.*woken up", text)
     assert re.findall(r"<strong>(\d+)</strong><span", page) == ["13", "1", "1", "1"]

@@ -83,7 +83,7 @@ async def count_each(connection: asyncpg.Connection, first: int, last: int) -> d
     }.items():
         pages[name] = await count_pages(connection, tagged.text, *tagged.bind({**unset, **filters}))
     pages["counts"] = await count_pages(connection, counts.text, *counts.bind({"namespace": "n", "limit": 100}))
-    for index, key in {"parent": 7, "group": "nobody", "blocked": None, "rerun_of": "nobody"}.items():
+    for index, key in {"parent": 7, "group": "nobody", "queue": "idle", "blocked": None, "rerun_of": "nobody"}.items():
         listed = STATEMENTS[f"listed_by_{index}"]
         filters = {**unset, index: key, "statuses": ["completed", "parked"]}
         pages[index] = await count_pages(connection, listed.text, *listed.bind(filters))

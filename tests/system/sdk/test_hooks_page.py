@@ -40,7 +40,7 @@ def act(name):
 
 sentry_sdk.get_isolation_scope()
 """,
-    "A request's id in a job's log": """
+    "Log the request id in a job": """
 def act(name):
     logging.warning("sent")
     return [name]

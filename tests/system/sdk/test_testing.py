@@ -283,7 +283,7 @@ async def hang(ctx: loom.Context) -> None:
     ("workflow", "reason"),
     [
         (wait_for_approval, 'for the message "approval". Nothing happens until the message is sent.'),
-        (ask_a_stranger, "none polls the queue default for stranger@0"),
+        (ask_a_stranger, "no worker on queue 'default' runs 'stranger@0'"),
         (misspell, ": KeyError at "),
         (hang, "w has been running for a day without a new event"),
     ],

@@ -156,5 +156,5 @@ async def test_why_names_the_undos_that_ran_and_the_interrupted_steps(shell, mon
     monkeypatch.setattr(reasons, "EVENTS_READ", 2)
 
     assert "a has run 1 undo: refund." in sentence
-    assert sentence.endswith("may have had their effect: ship; pack.")
+    assert sentence.endswith("and have no undo: ship; pack.")
     assert (await Client(shell.store).why("a")).sentence.endswith("a has run 1+ undos: that of pay.")

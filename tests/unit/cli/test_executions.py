@@ -586,7 +586,7 @@ async def test_why_names_the_missing_worker(shell: Shell) -> None:
 
     result = await shell("why", "o-1")
 
-    assert "for a worker: none polls the queue default for order@0" in result.out
+    assert "for a worker: no worker on queue 'default' runs 'order@0'" in result.out
     assert "\n      loom run FILE\n" in result.out
     assert result.err == "", "there is one suggestion, not two"
 

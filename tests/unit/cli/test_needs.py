@@ -206,7 +206,7 @@ async def test_code_that_does_not_fit_the_log_gets_the_advice_to_patch_and_repla
 async def test_a_step_that_never_parks_is_listed_until_the_workflow_gives_it_up(run):
     """The execution then really sleeps."""
     assert "keeps failing" in await run("needs")
-    assert f"{NOTHING}. Going on without you: 1 sleeping" in await run("needs", wait=60)
+    assert f"{NOTHING}. In progress: 1 sleeping" in await run("needs", wait=60)
 
 
 @after(listener, timeout=10)

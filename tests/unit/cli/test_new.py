@@ -24,6 +24,7 @@ async def test_new_writes_one_file_and_prints_the_next_commands(
     assert [line.split("   #")[0] for line in result.err.splitlines()] == [
         "next: loom dev my_first.py",
         "next: loom start my_first --wait",
+        "next: loom docs",
     ]
 
 
@@ -83,3 +84,17 @@ def test_new_writes_a_job_that_runs(project: Path) -> None:
 
     assert run_virtually(start) == "Welcome, Ada!"
     assert job() == "Welcome, world!"
+
+
+async def test_new_keeps_an_existing_conftest_and_test(shell, tmp_path, monkeypatch):
+    """It says which line the user's conftest.py lacks. If the test's name is taken, it writes nothing."""
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "conftest.py").write_text("# mine")
+    (tmp_path / "test_taken.py").write_text("# mine")
+
+    written, refused = await shell("new", "hello", "--test"), await shell("new", "taken", "--test")
+
+    assert 'pytest_plugins = ["loom.testing.fixtures"]' in written.err
+    assert (refused.exit, "test_taken.py already exists" in refused.err) == (2, True)
+    assert sorted(os.listdir(tmp_path)) == ["conftest.py", "hello.py", "test_hello.py", "test_taken.py"]
+    assert {(tmp_path / name).read_text() for name in ("conftest.py", "test_taken.py")} == {"# mine"}

@@ -146,7 +146,7 @@ def test_a_headline_has_the_id_once_and_a_step_that_raised_is_not_interrupted(sh
     headline = re.search('id="why">([^<]*)', read_html(shop, "/executions/default/order-1"))[1]
 
     assert headline.count("order-1") == 1
-    assert "The execution has failed steps without an undo, which may have had their effect: ship." in headline
+    assert "The execution has failed steps that may have taken effect, and have no undo: ship." in headline
 
 
 def test_debts_and_needs_print_labels(shop):
@@ -225,5 +225,5 @@ async def test_the_first_page_counts_a_job_with_a_queue_once(env):
 
     others = (await env.memory.ask(c.ListNeeds())).others
 
-    assert "1 running or next in a queue" in others
+    assert "1 running or queued" in others
     assert "waiting for children" not in others

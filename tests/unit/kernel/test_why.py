@@ -17,8 +17,8 @@ EXPECTED_TEXTS = {
     "blocked": "the code has changed",
     "children": "1 of 1 children",
     "owned": "is being run by me",
-    "not-before": "can be claimed in 1s",
-    "no-worker": "none polls the queue default for w@0",
+    "not-before": "is delayed for another 1s",
+    "no-worker": "no worker on queue 'default' runs 'w@0'",
     "runnable": "1 worker polls the queue default for w@7",
     "workers-full": "for a worker: its only worker is full on the queue default",
     "no-queue": "no worker can find it",
@@ -70,14 +70,14 @@ def test_why_ignores_workers_that_have_left() -> None:
     harness.clock.advance(TAKEN_MS + 1)
 
     assert "runnable" not in why(driver)
-    assert "none polls the queue" in why(driver)["no-worker"]
+    assert "no worker on queue" in why(driver)["no-worker"]
 
 
 @pytest.mark.parametrize(
     ("known", "expected"),
     [
-        (("hello@0", "bye@0"), "Workers on this queue know: hello@0."),
-        (("a@0", "b@0", "c@0", "d@0"), "Workers on this queue know: a@0, b@0, c@0."),
+        (("hello@0", "bye@0"), "The workers on this queue run: hello@0."),
+        (("a@0", "b@0", "c@0", "d@0"), "The workers on this queue run: a@0, b@0, c@0."),
         (("helo@0", "hello@0"), ""),
         ((), ""),
     ],
@@ -92,7 +92,7 @@ def test_why_lists_known_workflows_if_no_worker_knows_this_one(known: tuple[str,
 
     answer: c.Why = harness.do(c.ReadWhy(**driver.at))
 
-    assert answer.next == f"Start a worker that knows helo@0 on the queue default. {expected}".strip()
+    assert answer.next == f"Start a worker for 'helo@0' on queue 'default'. {expected}".strip()
 
 
 def test_why_names_the_time_limit_of_a_wait_for_a_message() -> None:

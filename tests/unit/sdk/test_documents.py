@@ -1,18 +1,22 @@
 """The Python blocks of the manual run, if they need no server. Other pages have tests of their own."""
 
 import asyncio
+import json
 import sys
+from functools import partial
 from types import ModuleType
 from typing import Any
-from unittest.mock import patch
+from unittest.mock import AsyncMock, patch
 
+import httpx
 import pytest
 from pydantic_ai.models.test import TestModel
 
 import loom
 from loom.testing import Loom, explore, run_virtually
-from tests.fixtures.documents import list_blocks, run_block
+from tests.fixtures.documents import list_blocks, run_block, run_section
 from tests.fixtures.paths import ROOT
+from tests.fixtures.sdk.virtually import virtually
 
 
 def test_blocks_of_the_workflows_document_run(capsys: Any) -> None:
@@ -271,3 +275,71 @@ def test_blocks_of_the_tags_document_run() -> None:
             assert len(await names["list_orders"](env.client, "9")) == 3
 
     run_virtually(scenario)
+
+
+@virtually
+async def test_the_page_on_cancels_tells_a_childs_timeout_from_its_cancel(env) -> None:
+    """The child waits for ever."""
+
+    @loom.workflow
+    async def quote(ctx: loom.Context) -> str:
+        return await ctx.receive("never")
+
+    names = {"loom": loom, "quote": quote}
+    await run_section("docs/workflows/cancels.md", "Did a child time out, or was it cancelled?", names)
+    env.work(names["ask_supplier"], quote)
+    slow, stopped = [await env.client.start(names["ask_supplier"]) for _ in range(2)]
+    await asyncio.sleep(60)
+    (child,) = [head async for head in env.client.list(parent=stopped.id)]
+
+    await env.client.cancel(child.execution_id)
+
+    assert (await slow.result(), await stopped.result()) == ("too slow", "cancelled")
+
+
+@virtually
+async def test_the_recipes_for_users_of_temporal_work(env) -> None:
+    """The third child succeeds. The gateway is down for longer than the policy lasts, and a resume tries again."""
+    imports, gateway = [], AsyncMock()
+    gateway.charge.side_effect = ConnectionError
+
+    @loom.job
+    async def import_file(file: str) -> int:
+        imports.append(file)
+        if len(imports) < 3:
+            raise loom.Fatal("the file is locked")
+        return len(imports)
+
+    names = {"import_file": import_file, "gateway": gateway}
+    for block in list_blocks("docs/choose/from-temporal.md"):
+        await run_block(block, names)
+    env.work(names["import_with_retries"], import_file, names["order"])
+
+    assert await (await env.client.start(names["import_with_retries"], "a.csv")).result() == 3
+    order = await env.client.start(names["order"], 900)
+    await asyncio.sleep(8 * 24 * 3600)
+    assert (await env.client.get(order.id)).display_status == "blocked"
+    gateway.charge.side_effect = ["paid"]
+    await env.client.resume(order.id)
+    assert await order.result() == "paid"
+
+
+@virtually
+async def test_the_hook_for_slack_posts_once_for_a_failed_job(env, monkeypatch, request) -> None:
+    """Attempts post nothing."""
+    posts = []
+    transport = httpx.MockTransport(lambda post: posts.append(json.loads(post.content)) or httpx.Response(200))
+    monkeypatch.setattr(httpx, "AsyncClient", partial(httpx.AsyncClient, transport=transport))
+    monkeypatch.setenv("SLACK_WEBHOOK_URL", "http://127.0.0.1/hook")
+    request.addfinalizer(loom.hooks.FAILURE_HOOKS.clear)
+
+    @loom.job
+    async def report() -> None:
+        raise ConnectionError
+
+    await run_section("docs/jobs/failures.md", "Send a Slack message when a job fails", {})
+    env.work(report)
+    await env.client.start(report.options(id="r-1"))
+    await asyncio.sleep(60)
+
+    assert posts == [{"text": "report failed. Run: loom why r-1"}]

@@ -141,7 +141,7 @@ async def hang_all_places(day: Day) -> None:
     day.orders += len(ids)
     await asyncio.sleep(THREAD_S + LEASE_S)
     await day.expect_needs("no-worker", "hung")
-    await day.expect_why(ids[:1], "none polls")
+    await day.expect_why(ids[:1], "no worker on queue")
     day.check(day.vendor.calls.total() == 2, f"{day.vendor.calls.total()} threads have run in 2 places")
     await day.expect_recovery(ids, SLACK_S)
 

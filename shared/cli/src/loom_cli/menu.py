@@ -2,22 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from loom_cli.exits import Exit
 
 MENU = {
     "Everyday commands": {
-        "new": "create a file with a first workflow",
-        "dev": "run all Loom services in one process",
-        "run": "run a worker for the workflows of a file or module",
-        "start": "start an execution of a workflow",
+        "new": "create an example workflow or job",
+        "dev": "run Loom on your machine, with a worker that reloads your code",
+        "run": "run a worker for the jobs and workflows in a file or module",
+        "start": "start a job or a workflow",
         "list": "list executions, newest first",
         "show": "show an execution's status, children and timeline",
         "result": "wait for an execution to end and print its result",
-        "why": "explain what an execution is waiting for",
-        "needs": "list what needs attention",
-        "console": "serve the console of an embedded Loom, or print a server's address for it",
+        "why": "explain why an execution is waiting or has failed",
+        "needs": "list failures, and anything else that needs you",
+        "console": "serve the web console, or print its address",
+        "docs": "read or search the manual",
     },
     "Talk to an execution": {
         "send": "send a message to an execution",
@@ -30,13 +31,13 @@ MENU = {
     "Deploy and recover": {
         "replay": "check new code against open executions, or backtest it on ended ones",
         "workflows": "list the workflows of workers, with their arguments",
-        "rollout": "choose the version that starts get, or roll back",
+        "rollout": "choose which version new executions use, or roll back",
         "openapi": "write an OpenAPI document, to generate a typed client in any language",
         "pause": "stop an execution, a workflow or a step, or list the pauses",
         "unpause": "end a pause",
-        "resume": "resume a blocked or parked execution",
-        "rerun": "run a failed execution again, from the step that failed",
-        "undo": "run the undos that an execution owes",
+        "resume": "continue a blocked execution after you have fixed the cause",
+        "rerun": "retry a failed execution from the step that failed",
+        "undo": "run an execution's outstanding undos (compensations)",
         "terminate": "end an execution immediately, without cleanup",
         "fail": "end an execution as failed",
         "debts": "list owed undos, and steps whose outcome is unknown",
@@ -46,9 +47,9 @@ MENU = {
     },
     "Control what starts when": {
         "schedule": "start a workflow at regular times, and show the scheduled runs",
-        "run-now": "end the delay of a start",
+        "run-now": "start a delayed execution now",
         "queues": "list the queues and their waiting executions, or pause a queue",
-        "limit": "list or set how many executions of a group may run",
+        "limit": "list or set concurrency limits",
         "budget": "list budgets, or change how much steps may spend",
         "outbox": "start workflows from your own database's transactions",
     },
@@ -88,10 +89,23 @@ MENU = {
 SUMMARIES = {name: summary for commands in MENU.values() for name, summary in commands.items()}
 PORTS = {"event-store": 7300, "supervisor": 7301, "timers": 7302, "retention": 7303}
 
+FIRST_COMMANDS = {
+    "Get started": ("new", "dev", "start", "docs"),
+    "See what's happening (an execution is one run of a job or workflow)": (
+        "list", "show", "result", "why", "needs", "console",
+    ),
+    "Run and repair": ("run", "cancel", "resume", "rerun"),
+}  # fmt: skip
+"""What a newcomer needs. Plain `loom` prints them on one screen."""
+
+TAGLINE = "Loom runs background jobs and workflows that survive crashes."
+
 
 def answer_at_once(words: Sequence[str]) -> str | None:
     """Return the help or the version, if the words ask for one of them."""
-    if not words or words[0] in ("-h", "--help", "help"):
+    if not words or words[0] == "-h":
+        return _format_first_help()
+    if words[0] in ("--help", "help"):
         return _format_menu()
     if words[0] in ("-V", "--version", "version"):
         from importlib.metadata import version
@@ -100,14 +114,35 @@ def answer_at_once(words: Sequence[str]) -> str | None:
     return None
 
 
+def _format_first_help() -> str:
+    names = [name for commands in FIRST_COMMANDS.values() for name in commands]
+    return "\n".join(
+        [
+            TAGLINE,
+            *_list_commands(FIRST_COMMANDS, max(map(len, names))),
+            "",
+            "Run `loom COMMAND --help` for its options, or `loom --help` for the other",
+            f"{len(SUMMARIES) - len(names)} commands: schedules, queues, deploys, retention, API keys and servers.",
+        ]
+    )
+
+
 def _format_menu() -> str:
-    width = max(map(len, SUMMARIES))
-    lines = [
-        "loom: durable execution for Python",
-        "",
-        "usage: loom COMMAND [ARGUMENTS] [--help]",
-        "       loom --version",
-    ]
-    for heading, commands in MENU.items():
-        lines += ["", f"{heading}:", *(f"  {name:{width}}  {summary}" for name, summary in commands.items())]
-    return "\n".join([*lines, "", "Exit codes:", *(f"  {exit:d}  {exit.meaning}" for exit in Exit)])
+    return "\n".join(
+        [
+            TAGLINE,
+            "",
+            "usage: loom COMMAND [ARGUMENTS] [--help]",
+            "       loom --version",
+            *_list_commands(MENU, max(map(len, SUMMARIES))),
+            "",
+            "Exit codes:",
+            *(f"  {exit:d}  {exit.meaning}" for exit in Exit),
+        ]
+    )
+
+
+def _list_commands(groups: Mapping[str, Iterable[str]], width: int) -> Iterator[str]:
+    for heading, names in groups.items():
+        yield from ("", f"{heading}:")
+        yield from (f"  {name:{width}}  {SUMMARIES[name]}" for name in names)

@@ -159,6 +159,19 @@ async def a_delayed_execution_gets_its_turn(harness: Harness) -> None:
 
 
 @SUITE.case
+async def a_start_may_name_the_time_at_which_it_begins(harness: Harness) -> None:
+    """The store counts the delay, so a later retry is the same call."""
+    now = (await (await harness.start(begins_at=0)).head()).created_at
+    call = harness.start_call(begins_at=now + 3_600_000)
+    delayed = harness.wrap_started(await harness.store.ask(call))
+    await harness.pass_time(2)
+
+    check_equal((await harness.store.ask(call)).execution, delayed.ref, "the execution of the retry")
+    check_equal((await delayed.head()).not_before, call.begins_at)
+    check_equal(len(await poll(harness)), 1, "the number of claimed executions")
+
+
+@SUITE.case
 async def a_retried_poll_gets_the_same_executions(harness: Harness) -> None:
     """It takes no further turn."""
     first, _ = [await harness.start(group="a") for _ in range(2)]

@@ -80,6 +80,23 @@ async def lists_filter_by_group_and_by_blocked(harness: Harness) -> None:
 
 
 @SUITE.case
+async def lists_filter_by_queue(harness: Harness) -> None:
+    """The default queue has no index of its own."""
+    queue, workflow = mint("queue"), mint("workflow")
+    ended = await harness.start(queue=queue, workflow=workflow)
+    await ended.terminate()
+    usual = await harness.start(queue="default", workflow=workflow)
+    await harness.start(queue=mint("queue"), workflow=workflow)
+    waiting = await harness.start(queue=queue)
+
+    await _check_list(harness, [waiting, ended], queue=queue)
+    await _check_list(harness, [waiting], queue=queue, statuses=(Status.PENDING,))
+    await _check_list(harness, [ended], queue=queue, workflow=workflow)
+    await _check_list(harness, [usual], queue="default", workflow=workflow)
+    await usual.terminate()  # or a worker of a live installation would be told of it for ever
+
+
+@SUITE.case
 async def lists_filter_by_time_although_the_clock_was_set_back(harness: Harness) -> None:
     """Newer executions may then have earlier times."""
     if harness.subject.clock is None:

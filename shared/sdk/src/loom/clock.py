@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 import time
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from typing import Protocol, overload
 
 from loom.ids import Instant
@@ -81,6 +81,18 @@ def ms_left(duration: Duration | None) -> int | None:
             raise as_misuse(error) from None
         tolerate(error)
         return 0 if seconds < 0 else WAIT_MAX_MS
+
+
+def read_time(time: date, user: str) -> Instant:
+    """Return the first millisecond that isn't before this time. Raises TypeError, naming `user`, if it has no zone."""
+    if not isinstance(time, datetime) or time.utcoffset() is None:
+        raise TypeError(f"{user} needs a datetime with a time zone, not {time}: add one, such as datetime.UTC")
+    return Instant(math.ceil(round(time.timestamp() * 1000, 3)))
+
+
+def ms_until(at: Instant, now: Instant) -> int:
+    """Return the time that is left, from 0 to WAIT_MAX_MS."""
+    return min(max(at - now, 0), WAIT_MAX_MS)
 
 
 def _seconds_of(duration: Duration) -> float:

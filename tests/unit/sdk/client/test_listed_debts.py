@@ -31,7 +31,7 @@ def test_a_late_refund_is_listed_until_it_has_run():
         assert await list_needs(env) == []
         sentence = (await env.client.why("w")).sentence
         assert "has run 1 undo: refund." in sentence
-        assert sentence.endswith("may have had their effect: do.")
+        assert sentence.endswith("and have no undo: do.")
 
     assert play(order, script=script, down={"refund a": 30 * MINUTE}) == End("cancelled", ["charge a", "refund a"])
 

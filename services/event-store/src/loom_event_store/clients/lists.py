@@ -44,6 +44,7 @@ STATUS = Parameter(
 )
 WORKFLOW = _filter("workflow", "List only executions of the workflow with this name.")
 VERSION = _filter("code_version", "List only executions with this version. Pages may then be short or empty.")
+QUEUE = _filter("queue", "List only executions on this queue. For `default`, pages may be short or empty.")
 ID_PREFIX = _filter("id_prefix", "List only executions whose id begins with this text.")
 TAG = tag("List only executions with this tag. If you repeat it, they must have all.")
 ENDED_SINCE = number(
@@ -69,6 +70,7 @@ async def list_executions_briefly(backend: Backend, request: ClientRequest) -> d
         statuses=None if status is None else (STORED[status],),
         workflow=request.get(WORKFLOW),
         code_version=request.get(VERSION),
+        queue=request.get(QUEUE),
         id_prefix=request.get(ID_PREFIX),
         tags=request.get_all(TAG),
         ended_since=None if ended_since is None else Instant(ended_since),
@@ -125,6 +127,6 @@ LIST = Operation(
     act=list_executions_briefly,
     summary="List executions in short form",
     description="List executions, newest first, with five members each.",
-    parameters=(STATUS, WORKFLOW, VERSION, ID_PREFIX, TAG, ENDED_SINCE, CURSOR, LIMIT),
+    parameters=(STATUS, WORKFLOW, VERSION, QUEUE, ID_PREFIX, TAG, ENDED_SINCE, CURSOR, LIMIT),
     responses={200: ("A page", refer_to("ShortList"))},
 )

@@ -97,7 +97,7 @@ def is_runnable_start(call: Any, answer: Any) -> bool:
     if not isinstance(call, c.Start) or not answer.created or call.queue is None:
         return False
     # A replacement waits for the end of the run that it has cancelled.
-    return not (call.delay_ms or call.debounce_ms or call.if_exists == "replace")
+    return not (call.delay_ms or call.begins_at or call.debounce_ms or call.if_exists == "replace")
 
 
 def _describe_start(call: c.Start, started: c.Started) -> NotifyResume:

@@ -85,6 +85,8 @@ CREATE INDEX heads_by_parent ON event_store.heads (namespace, coalesce(parent_in
     WHERE head > 0;
 CREATE INDEX heads_by_group ON event_store.heads (namespace, "group", status, (-head), workflow)
     WHERE head > 0 AND "group" IS NOT NULL;
+CREATE INDEX heads_by_queue ON event_store.heads (namespace, queue, status, (-head), workflow)
+    WHERE head > 0 AND queue <> 'default';
 CREATE INDEX heads_by_rerun ON event_store.heads (namespace, rerun_of, head) WHERE rerun_of IS NOT NULL;
 CREATE INDEX heads_by_blocked ON event_store.heads (namespace, (-head))
     WHERE status = 'parked' AND waits @? '$[*].operator';

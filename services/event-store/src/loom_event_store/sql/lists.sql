@@ -73,6 +73,26 @@ SELECT heads.* FROM json_each(:statuses) AS wanted CROSS JOIN heads
      ORDER BY head DESC LIMIT :limit)
  ORDER BY head DESC LIMIT :limit;
 
+-- name: listed_by_queue (postgres)
+SELECT found.* FROM unnest(:statuses::text[]) AS wanted (status)
+ CROSS JOIN LATERAL (
+    SELECT * FROM own.heads
+     WHERE namespace = :namespace AND queue = :queue AND queue <> 'default' AND status = wanted.status
+       AND (:workflow::text IS NULL OR workflow = :workflow)
+       AND head > 0 AND -head > -:before::bigint
+     ORDER BY -head LIMIT :limit
+ ) AS found
+ ORDER BY head DESC LIMIT :limit;
+
+-- name: listed_by_queue (sqlite)
+SELECT heads.* FROM json_each(:statuses) AS wanted CROSS JOIN heads
+ WHERE head IN (
+    SELECT head FROM heads INDEXED BY heads_by_queue
+     WHERE namespace = :namespace AND queue = :queue AND queue <> 'default' AND status = wanted.value
+       AND head < :before
+     ORDER BY head DESC LIMIT :limit)
+ ORDER BY head DESC LIMIT :limit;
+
 -- name: listed_by_blocked (postgres)
 SELECT * FROM own.heads
  WHERE status = 'parked' AND waits @? '$[*].operator' AND namespace = :namespace AND -head > -:before::bigint

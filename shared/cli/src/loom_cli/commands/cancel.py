@@ -27,7 +27,7 @@ from loom_cli.frame.progress import measure_progress
 
 SHOWN_MAX = 20  # executions in a table; --json has all
 
-_FOR_MANY = ("status", "workflow", "prefix", "tag", "group", "since", "until", "roots", "parent", "cause", "plan")
+_FILTERS = ("status", "workflow", "queue", "prefix", "tag", "group", "since", "until", "roots", "parent", "cause")
 
 
 def _declare(parser: ArgumentParser) -> None:
@@ -44,7 +44,7 @@ def _declare(parser: ArgumentParser) -> None:
 
 
 def _check_options(args: Namespace) -> None:
-    given = [name for name in _FOR_MANY if getattr(args, name) not in (None, False)]
+    given = [name for name in (*_FILTERS, "plan") if getattr(args, name) not in (None, False)]
     if (args.execution is not None) + bool(given) + (args.apply is not None) != 1:
         raise Invalid("pass either the ID of an execution, or filters such as --tag, or --apply with a plan")
     if args.execution is None and args.chain != ANY:

@@ -54,6 +54,7 @@ def declare_filters(parser: ArgumentParser, names: Collection[str]) -> None:
         "--status", action="append", choices=tuple(names), metavar="STATUS", help=f"{', '.join(names)}; repeatable"
     )
     parser.add_argument("--workflow", help="only executions of this workflow: name or name@version")
+    parser.add_argument("--queue", help="only executions on this queue")
     parser.add_argument("--prefix", help="only IDs that start with this text")
     parser.add_argument("--tag", action="append", help="only executions with this tag; repeatable")
     parser.add_argument("--group", help="only executions of this group")
@@ -159,7 +160,7 @@ async def read_filters(store: EventStore, args: Namespace) -> dict[str, Any]:
         filters["parent"] = (
             await store.ask(c.ReadHead(namespace=args.namespace, execution_id=args.parent))
         ).incarnation
-    return filters | {"group": args.group, "roots": args.roots, "cause": args.cause}
+    return filters | {"group": args.group, "queue": args.queue, "roots": args.roots, "cause": args.cause}
 
 
 async def iterate_heads(

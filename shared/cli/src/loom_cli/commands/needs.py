@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.failures.text import GATE_ADVICE, PARTIAL, advise, format_headline
+from loom.kernel.failures.text import GATE_ADVICE, PARTIAL, advise, format_headline, reword_others
 from loom.kernel.text.commands import Commands
 from loom.kernel.text.shards import format_missing
 from loom.kernel.text.times import show_duration
@@ -37,7 +37,8 @@ async def _list(args: Namespace, session: Session) -> Exit:
     blocks += (block for need in of_outbox for block in _show_outbox(need, found.now, commands))
     found = replace(found, items=(*found.items, *of_outbox))
     blocks += (block for gate in found.gates for block in _show_gate(gate, commands))
-    session.output.result(found, TextBlock(f"{format_headline([*found.items, *found.gates])}. {found.others}"), *blocks)
+    headline = f"{format_headline([*found.items, *found.gates])}. {reword_others(found.others)}"
+    session.output.result(found, TextBlock(headline), *blocks)
     if found.missing_shards:
         session.output.warn(format_missing(found.missing_shards))
     if found.is_partial:

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import keyword
+import os
 import re
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from pathlib import Path
 
 from loom_cli.exits import Exit
 from loom_cli.frame.command import DEFAULT_URL, Command, Session, point_at
+from loom_cli.frame.output import Output
 
 _NAME = re.compile(r"[a-z][a-z0-9_]{0,59}")
 
@@ -23,8 +25,8 @@ async def STEP(name: str) -> str:
     return f"Hello, {name}!"
 
 
-# `strict` stops a mistake before its effect, such as an HTTP call outside a step, or a missing `await`.
-# A step that raises is tried again for an hour (3600 seconds). Without `retry`, five attempts end within three seconds.
+# `strict` catches mistakes before they do harm, such as an HTTP call outside a step or a missing `await`.
+# If a step raises, Loom retries it for an hour. Without `retry`, it gives up after five attempts in three seconds.
 @loom.workflow(strict=True, retry=loom.Retry(duration=3600))
 async def NAME(ctx: loom.Context, name: str = "world") -> str:
     """Kill the worker during the sleep and restart it: the workflow continues, and `STEP` doesn't run again."""
@@ -38,12 +40,28 @@ JOB_TEMPLATE = '''"""A first job. Run `loom dev NAME.py`, then `loom start NAME 
 import loom
 
 
-# A job that raises is tried again for an hour (3600 seconds). Without `retry`, five attempts end within three seconds.
-# If the job may hang, crash or compute for long, add `process=True` and a `timeout`, so that Loom can kill it.
+# If the job raises, Loom retries it for an hour. Without `retry`, it gives up after five attempts in three seconds.
+# If the job may hang, crash or use a lot of CPU, add `process=True` and a `timeout`, so that Loom can kill it.
 @loom.job(retry=loom.Retry(duration=3600))
 def NAME(name: str = "world") -> str:
     """Do your work here, sync or async. After a crash the function runs again, so make it safe to repeat."""
     return f"Welcome, {name}!"
+'''
+
+CONFTEST = """pytest_plugins = ["loom.testing.fixtures"]
+"""
+
+TEST_TEMPLATE = '''"""Run `pip install pytest`, and then `pytest`. Loom runs inside the test, and skips all waits."""
+
+from NAME import NAME
+
+
+async def test_NAME(local_loom):
+    local_loom.work(NAME)
+
+    execution = await local_loom.client.start(NAME, "Ada")
+
+    assert await execution.result() == "GREETING, Ada!"
 '''
 
 
@@ -52,29 +70,45 @@ def _declare(parser: ArgumentParser) -> None:
         "name", metavar="NAME", type=_name, help="workflow name; the file is NAME.py in the current folder"
     )
     parser.add_argument("--job", action="store_true", help="write a background job instead of a workflow")
+    parser.add_argument("--test", action="store_true", help="also write a test for pytest, and its conftest.py")
 
 
 async def _new(args: Namespace, session: Session) -> Exit:
     path, output = Path(f"{args.name}.py"), session.output
     step = "welcome" if args.name == "greet" else "greet"
-    template = JOB_TEMPLATE if args.job else TEMPLATE
-    if not _write(path, template.replace("STEP", step).replace("NAME", args.name)):
-        output.say(f"loom: {path} already exists; choose another name")
+    files = {path: (JOB_TEMPLATE if args.job else TEMPLATE).replace("STEP", step)}
+    if args.test:
+        files[Path(f"test_{path}")] = TEST_TEMPLATE.replace("GREETING", "Welcome" if args.job else "Hello")
+    if args.test and args.name in ("conftest", "local_loom", "pytest"):
+        output.say(f"loom: pytest needs the name {args.name} itself; choose another name")
         return Exit.USAGE
+    if taken := list(filter(os.path.lexists, files)):
+        output.say(f"loom: {taken[0]} already exists; choose another name")
+        return Exit.USAGE
+    for each, template in files.items():
+        _write(each, template.replace("NAME", args.name))
     output.value({"path": str(path), "workflow": args.name}, str(path))
+    if args.test:
+        _add_conftest(output)
+        output.hint("pytest", f"runs test_{path}")
     output.hint(output.commands.format_local("dev", str(path)), "starts Loom and a worker; leave them running")
     start = point_at(output.commands, DEFAULT_URL).format("start", args.name, wait=True)
     output.hint(start, f"in a second terminal: runs the {'job' if args.job else 'workflow'} and prints its result")
+    output.hint(output.commands.format_local("docs"), "lists the pages of the manual; add words to search it")
     return Exit.COMPLETED
 
 
-def _write(path: Path, text: str) -> bool:
-    try:
-        with path.open("x", encoding="utf-8") as file:
-            file.write(text)
-    except FileExistsError:
-        return False
-    return True
+def _add_conftest(output: Output) -> None:
+    path = Path("conftest.py")
+    if not os.path.lexists(path):
+        _write(path, CONFTEST)
+    elif not re.search(rb"loom\.(django\.)?testing", path.read_bytes()):
+        output.warn(f"{path} already exists, so add Loom's fixtures to it yourself: {CONFTEST.strip()}")
+
+
+def _write(path: Path, text: str) -> None:
+    with path.open("x", encoding="utf-8") as file:
+        file.write(text)
 
 
 def _name(text: str) -> str:
@@ -84,5 +118,5 @@ def _name(text: str) -> str:
     return name
 
 
-DETAILS = "The job, or each step of the workflow, is retried for an hour. The command never overwrites a file."
+DETAILS = "If the job or a step of the workflow fails, it is retried for an hour. The command never overwrites a file."
 COMMAND = Command("new", _declare, _new, details=DETAILS)

@@ -166,8 +166,10 @@ def _suggest_resume(output: Output, head: Head) -> None:
         for command in output.commands.list_answers(head.execution_id, name, read_block_code(head.waits)):
             output.hint(command)
     else:
-        others = "or loom undo" if head.undos_ahead else "or loom fail, cancel, terminate"
-        output.hint(output.commands.format("resume", head.execution_id), others)
+        others = "loom undo" if head.undos_ahead else "loom fail, cancel or terminate"
+        output.hint(
+            output.commands.format("resume", head.execution_id), f"once you have fixed it; to give up: {others}"
+        )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

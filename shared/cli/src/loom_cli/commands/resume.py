@@ -204,7 +204,7 @@ def _check_park(park: c.OpenPark, park_seq: int | None) -> Sequence:
     if park.unknown_tail:
         raise ResumeContended("a newer server answered this park: upgrade this server, or use loom terminate", **ids)
     if park.park_seq is None:
-        raise NotParked(f"the execution is {park.status}, not parked", **ids)
+        raise NotParked(f"the execution is {park.status}, so there is nothing to resume", **ids)
     if park_seq not in (None, park.park_seq):
         raise NotParked(f"the execution is parked at {park.park_seq}, not at {park_seq}", park_seq=park.park_seq, **ids)
     return park.park_seq

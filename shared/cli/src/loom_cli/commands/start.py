@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 import secrets
-from argparse import ArgumentParser, Namespace
+from argparse import ArgumentParser, ArgumentTypeError, Namespace
 from contextlib import suppress
 from dataclasses import replace
+from datetime import datetime
+from typing import Any
 
 from loom.client.start_checks import locate_doubt
-from loom.client.workflow_ref import workflow_ref
+from loom.client.workflow_ref import split_delay, workflow_ref
 from loom.errors import LoomError
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
+from loom.kernel.model.times import FORMS
 from loom.kernel.rules.debounce import check_debounce
 from loom_cli.commands.result import report_end
 from loom_cli.exits import Exit
@@ -19,6 +22,7 @@ from loom_cli.frame.arguments import (
     declare_server,
     duration,
     filled_text,
+    read_duration,
 )
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.inputs import (
@@ -43,7 +47,9 @@ def _declare(parser: ArgumentParser) -> None:
         help="what to do if the ID is taken (default: raise)",
     )
     parser.add_argument("--recreate", action="store_true", help="use the ID of a deleted execution again")
-    parser.add_argument("--delay", type=duration, metavar="DURATION", help="wait this long before the first run")
+    parser.add_argument(
+        "--delay", type=_read_delay, metavar="DURATION", help="begin after this long, or at a time: 2030-01-31T09:00Z"
+    )
     parser.add_argument(
         "--debounce", type=duration, metavar="DURATION", help="begin this long after the last start with this ID"
     )
@@ -58,6 +64,21 @@ def _declare(parser: ArgumentParser) -> None:
     parser.add_argument("-w", "--wait", action="store_true", help="wait for the execution to end and print its result")
     declare_codec(parser)
     declare_server(parser)
+
+
+def _read_delay(text: str) -> dict[str, Any]:
+    """Return the members of the start for a duration or a time."""
+    with suppress(ValueError):
+        return {"delay_ms": read_duration(text)}
+    try:
+        time = datetime.fromisoformat(text)
+    except ValueError:
+        raise ArgumentTypeError(
+            f"{text!r} is not a valid duration; use the form {FORMS}, or a time such as 2030-01-31T09:00Z"
+        ) from None
+    if time.utcoffset() is None:
+        raise ArgumentTypeError(f"{text!r} has no time zone; end it with Z for UTC, or with an offset such as +01:00")
+    return split_delay(time)
 
 
 async def _start(args: Namespace, session: Session) -> Exit:
@@ -78,7 +99,7 @@ async def _start(args: Namespace, session: Session) -> Exit:
             types=input.types,
             if_exists="again" if args.debounce is not None and args.if_exists == "raise" else args.if_exists,
             recreate=args.recreate,
-            delay_ms=args.delay,
+            **(args.delay or {}),
             timeout_ms=args.timeout,
             subject=args.subject,
             group=args.group,

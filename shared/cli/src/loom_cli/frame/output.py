@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import re
+import shutil
 import sys
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
@@ -80,6 +81,15 @@ class Output:
         if label and self._stdout.isatty():
             value = f"{label}: {value}"
         self.result(document, TextBlock(visible(value)))
+
+    def long_text(self, document: Any, text: str) -> None:
+        """Print a text of Loom's own, on a terminal through the user's pager. With --json, print `document` instead."""
+        if self.json or not self._stdout.isatty() or text.count("\n") < shutil.get_terminal_size().lines - 1:
+            self.result(document, TextBlock(text))
+            return
+        import pydoc
+
+        pydoc.pager(text)
 
     def lines(self, text: str) -> None:
         """Print JSON lines as they are, in UTF-8. On a terminal, control characters get JSON's escapes."""

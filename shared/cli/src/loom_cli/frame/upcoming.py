@@ -18,6 +18,7 @@ _OF_OTHER_LISTS = (
     "status",
     "tag",
     "group",
+    "queue",
     "since",
     "until",
     "ended_since",

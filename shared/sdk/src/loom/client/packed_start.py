@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Collection
 from typing import Any
 
-from loom.client.outgoing import DEFAULT_QUEUE, START_OPTIONS
+from loom.client.outgoing import START_OPTIONS
 from loom.client.values.converter import Converter, Packed
 from loom.client.workflow_ref import WorkflowRef
+from loom.kernel.model.heads import DEFAULT_QUEUE
 
 
 class PackedStart(WorkflowRef[..., Any]):

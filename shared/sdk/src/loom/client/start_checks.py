@@ -72,7 +72,7 @@ def _doubt_arguments(known: c.KnownWorkflow, start: c.Start, *, is_typed: bool) 
     if not check_arguments(schema, [form], {}).faults and check_arguments(schema, [""], {}).faults:
         faults.append("to pass all this as one argument, put it into a list")
     name = known.workflow if known.percent is None else WorkflowKey(known.workflow, known.code_version)
-    return Doubt(f"the arguments don't fit {name}({format_parameters(schema)}): {'; '.join(faults)}", UnfitArguments)
+    return Doubt(f"the arguments don't match {name}({format_parameters(schema)}): {'; '.join(faults)}", UnfitArguments)
 
 
 async def _list_polled(ask: Asker, call: c.ListWorkflows) -> AsyncIterator[c.KnownWorkflow]:
@@ -87,12 +87,12 @@ def _explain_unknown(
     start: c.Start, neighbours: Sequence[c.KnownWorkflow], elsewhere: Sequence[c.KnownWorkflow]
 ) -> str:
     wanted = start.workflow if start.code_version is None else WorkflowKey(start.workflow, start.code_version)
-    unknown = f"no worker of the queue {start.queue} knows the workflow {wanted}"
+    unknown = f"no worker on queue '{start.queue}' runs workflow '{wanted}'"
     if elsewhere:
-        return f"{unknown}: start it on the queue {elsewhere[0].queue}"
+        return f"{unknown}: start it on queue '{elsewhere[0].queue}'"
     if versions := [item.code_version for item in neighbours if item.workflow == start.workflow]:
         return f"{unknown}: use {WorkflowKey(start.workflow, versions[0])}"
     names = list(dict.fromkeys(item.workflow for item in neighbours))
     if nearest := get_close_matches(start.workflow, names, 1):
-        return f"{unknown}: use {nearest[0]}, which has the nearest name"
-    return f"{unknown}: use one that they know, such as {', '.join(names[:5])}"
+        return f"{unknown}: did you mean '{nearest[0]}'?"
+    return f"{unknown}: the workers there run {', '.join(names[:5])}"

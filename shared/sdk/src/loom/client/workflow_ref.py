@@ -5,12 +5,13 @@ from __future__ import annotations
 import copy
 import inspect
 from collections.abc import Callable, Collection, Iterable, Sequence
+from datetime import date, datetime
 from typing import Any, Generic, Literal, ParamSpec, Self, TypedDict, TypeVar, Unpack, overload
 
 from loom.client.tags import read_tags
 from loom.client.values.annotations import read_signature
 from loom.client.values.converter import Converter, Packed
-from loom.clock import Duration, ms_left
+from loom.clock import Duration, ms_left, read_time
 from loom.kernel.calls import StartIfAbsent
 from loom.kernel.store.validation import GROUP, PRIORITY
 from loom.misuse import misuse
@@ -28,7 +29,7 @@ class StartOptions(TypedDict, total=False):
     id: str
     key: str
     queue: str | None
-    delay: Duration
+    delay: Duration | datetime
     timeout: Duration
     if_exists: Literal["raise", "return", "again", "replace"]
     debounce: Duration
@@ -73,8 +74,9 @@ class WorkflowRef(Generic[P, R]):
             await ctx.start_child(quote.options(key="quote"), item)
 
         - `queue`: where workers look for the execution. A child's default is the parent's queue
-        - `delay`, `timeout`: how long to wait before the execution begins, and how long the execution may take, in
-          seconds or a timedelta
+        - `delay`: how long to wait before the execution begins, in seconds or as a timedelta. Or the time at which it
+          begins, as a datetime with a time zone. A time in the past means at once
+        - `timeout`: how long the execution may take, in seconds or as a timedelta
         - `key`: an idempotency key for the start. A second start with the same key returns the first execution
         - `group`: the execution's group, for example a tenant. The groups of a queue take turns, and may have limits
         - `priority`: from -100 to 100, by default 0. Higher priorities go first. Children inherit group and priority
@@ -106,6 +108,8 @@ class WorkflowRef(Generic[P, R]):
           cancelled. Loom fills the undo's parameters as for a step. In a loop, put each round into `ctx.saga()`
         """
         _check_flow(options.get("group"), options.get("priority"))
+        if isinstance(delay := options.get("delay"), date):
+            read_time(delay, "delay")
         if "tags" in options:
             options["tags"] = read_tags(options["tags"])
         if "inherit_tags" in options and not isinstance(options["inherit_tags"], bool):
@@ -145,7 +149,8 @@ class WorkflowRef(Generic[P, R]):
         if "id" in self.chosen and "inherit_tags" in allowed:
             raise TypeError(
                 f"{self.name} can't be started here with id, because Loom chooses a child's id: give the child a key, "
-                "a tag by which clients find it, or a group that runs one at a time (docs/workflows/child-names.md)"
+                "a tag by which clients find it, or a group that runs one at a time "
+                "(see `loom docs workflows/child-names`)"
             )
         if wrong := [name for name in self.chosen if name not in allowed]:
             raise TypeError(f"{self.name} can't be started here with {', '.join(wrong)}: use {', '.join(allowed)}")
@@ -196,7 +201,7 @@ class WorkflowRef(Generic[P, R]):
             types=input.types,
             if_exists="again" if options.get("if_exists") == "again" else None,
             recreate=options.get("recreate", False),
-            delay_ms=ms_left(options.get("delay")),
+            **split_delay(options.get("delay")),
             timeout_ms=ms_left(options.get("timeout")),
             subject=options.get("subject"),
             group=options.get("group"),
@@ -207,6 +212,13 @@ class WorkflowRef(Generic[P, R]):
     def read_result_type(self, converter: Converter) -> Any:
         """Return the type of the result, as the replay rules of this converter read it."""
         return self.result_type if self._definition is None else converter.read_result_type(self._definition)
+
+
+def split_delay(delay: Duration | datetime | None) -> dict[str, Any]:
+    """Return the members of a start for the option `delay`."""
+    if isinstance(delay, date):
+        return {"delay_ms": None, "begins_at": max(read_time(delay, "delay"), 0)}
+    return {"delay_ms": ms_left(delay)}
 
 
 def _check_flow(group: object, priority: object) -> None:

@@ -29,7 +29,7 @@ REPEAT_S = 1.0  # between migrations that add columns, if services are running
 LOCK_TIMEOUT = "5s"
 APPLICATION = "loom_app"
 KEYS_NAMED = 3
-RESTORE_AGAIN = "stop the services, and restore a backup into an empty database, as docs/operate/failover.md describes"
+RESTORE_AGAIN = "stop the services, and restore a backup into an empty database (see `loom docs operate/failover`)"
 SQL = read_statements(__package__, "loom")
 
 _PREBUILT = re.compile(r"^CREATE INDEX IF NOT EXISTS (\w+) ON ([^;]+);", re.MULTILINE)

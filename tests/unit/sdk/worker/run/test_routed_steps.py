@@ -199,7 +199,7 @@ def test_an_invalid_queue_is_refused(queue):
 @virtually
 async def test_a_step_waits_for_a_worker_of_its_queue(env):
     execution = await start(env, train_once)
-    with pytest.raises(Deadlock, match=r"step 0/train/0, which .* none polls the queue gpu .* has the step train"):
+    with pytest.raises(Deadlock, match=r"step 0/train/0, which .* no worker on queue 'gpu' .* has the step train"):
         await execution.result()
     assert re.search(r"step +train +waiting +\(on the queue gpu\)", await run_command(env, "show", "job"))
 

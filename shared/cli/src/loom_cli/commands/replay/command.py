@@ -231,7 +231,9 @@ def _suggest(args: Namespace, report: Report, output: Output) -> None:
     fitting = [each.head for each in findings if each.verdict.result is Result.FITS]
     if blocked := sum(head.display_status == "blocked" for head in fitting):
         command = commands.format("resume", args.id) if args.id else commands.format("resume", blocked=True)
-        output.hint(command, f"after the deploy; the code fits {blocked:,} blocked")
+        output.hint(
+            command, f"run this after you deploy: the new code can continue {blocked:,} of the blocked executions"
+        )
 
 
 DETAILS = """

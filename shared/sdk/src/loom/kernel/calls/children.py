@@ -10,6 +10,7 @@ from loom.ids import (
     ExecutionId,
     ExecutionRef,
     GrantSecret,
+    Instant,
     Namespace,
     SeenChain,
     SeenIncarnation,
@@ -120,6 +121,8 @@ class StartChild(Call[ChildStarted]):
 
     While that is still cleaning up after a cancel request, nothing is written and `seq` is null. Call again later.
     """
+    begins_at: Instant | None = None
+    """Instead of `delay_ms`: the time from which workers may claim the execution, in milliseconds since 1970."""
 
 
 @strict_dataclass
@@ -167,6 +170,8 @@ class NewChild:
     """True if `tags` has those of the parent's start. A cancel by tag then leaves the child to a matching ancestor."""
     is_cleanup: bool = False
     """True if the child inherits the budgets with `then` set to `wait`."""
+    begins_at: Instant | None = None
+    """Instead of `delay_ms`: the time from which workers may claim the execution, in milliseconds since 1970."""
 
     def start_alone(self, namespace: Namespace, execution_id: ExecutionId, credential: Credential) -> StartChild:
         """Return the call that starts only this child. The store recognises it as a retry of the call for several."""

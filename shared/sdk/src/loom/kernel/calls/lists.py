@@ -82,6 +82,8 @@ class ListExecutions(Query[Executions]):
     """List only executions with this version. Pages may then be short or empty."""
     ended_since: Instant | None = None
     """List only executions that have ended at or after this time, in milliseconds since 1970."""
+    queue: str | None = None
+    """List only executions on this queue. For the queue `default`, pages may be short or empty."""
 
     @property
     def filters_metas(self) -> bool:
@@ -166,6 +168,8 @@ class SearchInputs(Query[InputSearch]):
     """The most matches in the response."""
     ended_since: Instant | None = None
     """Search only executions that have ended at or after this time, in milliseconds since 1970."""
+    queue: str | None = None
+    """Search only executions on this queue."""
 
 
 @lenient_dataclass

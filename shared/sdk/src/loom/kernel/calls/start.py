@@ -8,6 +8,7 @@ from loom.ids import (
     Chain,
     ExecutionId,
     ExecutionRef,
+    Instant,
     Namespace,
     SeenIncarnation,
     Sequence,
@@ -93,6 +94,8 @@ class Start(Call[Started]):
     """
     debounce_max_ms: int | None = None
     """The run begins at most so long after the first of them."""
+    begins_at: Instant | None = None
+    """Instead of `delay_ms`: the time from which workers may claim the execution, in milliseconds since 1970."""
 
 
 @strict_dataclass
@@ -139,6 +142,8 @@ class StartIfAbsent:
     """From -100 to 100, by default 0. Workers get a higher priority first. Children and next runs inherit it."""
     tags: tuple[str, ...] = ()
     """Tags by which you can list the execution. Next runs keep them, and children with `inherit_tags` get them."""
+    begins_at: Instant | None = None
+    """Instead of `delay_ms`: the time from which workers may claim the execution, in milliseconds since 1970."""
 
 
 @lenient_dataclass

@@ -109,7 +109,7 @@ def _explain_undone(view: View, head: Head) -> Iterator[Reason]:
     if steps := _list_interrupted(events, book):
         ends = " or ".join(sorted({end for _, end in steps}))
         names = format_tally(name for name, _ in steps)
-        text = f"has {ends} steps without an undo, which may have had their effect: {names}"
+        text = f"has {ends} steps that may have taken effect, and have no undo: {names}"
         yield Reason(code="interrupted", count=len(steps), text=text)
 
 

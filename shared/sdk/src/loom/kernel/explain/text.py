@@ -167,7 +167,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "no-worker" if reason.count:
             return f"has waited {past} for a worker: {format_outdated(head, reason.count)}"
         case "no-worker":
-            return f"has waited {past} for a worker: none polls the queue {head.queue} for {head.workflow_key}"
+            return f"has waited {past} for a worker: no worker on queue '{head.queue}' runs '{head.workflow_key}'"
         case "workers-full":
             return f"has waited {past} for a worker: {_format_full_workers(head, reason)}"
         case "paused":
@@ -186,7 +186,7 @@ def format_reason(head: Head, reason: Reason, now: Instant) -> str:
         case "not-before" if reason.until == LAST:
             return "waits until its schedule's own execution has ended"
         case "not-before":
-            return f"can be claimed in {left}"
+            return f"is delayed for another {left}"
         case "owned":
             return f"is being run by {reason.owner}"
         case "lease-expired":
@@ -485,7 +485,7 @@ def advise_on_retries(step: str | None, *, is_cancelled: bool = False) -> str:
             "after you have given the result."
         )
     remedy = ". The execution is already cancelled" if is_cancelled else ", or cancel the execution"
-    return f"Each attempt may repeat the step's effect. Remove the cause{remedy}."
+    return f"Loom keeps retrying, and each attempt may repeat the step's effect. Fix the cause{remedy}."
 
 
 def advise_on_debts(cause: Cause) -> Iterator[str]:
@@ -587,11 +587,11 @@ def _advise_worker(head: Head, reason: Reason) -> str:
     if reason.chosen and reason.key:
         return (
             f"The rollout gives starts to {reason.chosen}, which has no worker. {advise_on_choice(reason.key)} "
-            f"Otherwise start a worker that knows {head.workflow_key} on the queue {head.queue}."
+            f"Otherwise start a worker for '{head.workflow_key}' on queue '{head.queue}'."
         )
-    advice = f"Start a worker that knows {head.workflow_key} on the queue {head.queue}."
+    advice = f"Start a worker for '{head.workflow_key}' on queue '{head.queue}'."
     if known := reason.detail:
-        advice += f" Workers on this queue know: {known}."
+        advice += f" The workers on this queue run: {known}."
         has_other_version = f" {head.workflow}@" in f" {known}"
         if has_other_version and head.status is Status.PENDING:
             advice += f" After a rollback, run `loom rollout move {head.workflow}` instead."

@@ -231,6 +231,12 @@ def format_others(counts: Mapping[str, tuple[int, bool]]) -> str:
     return "Going on without you: " + ", ".join(parts) + "." if parts else "No other executions are in progress."
 
 
+def reword_others(others: str) -> str:
+    """Return `Needs.others` for a screen. The member must stay, because released conformance tests compare it."""
+    plainer = others.replace("Going on without you:", "In progress:")
+    return plainer.replace("listening for", "waiting for").replace("next in a queue", "queued")
+
+
 def format_count(count: int, more: bool) -> str:
     """Return the number, with a plus if there may be more."""
     return f"{count:,}{'+' if more else ''}"

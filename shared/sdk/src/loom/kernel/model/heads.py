@@ -27,6 +27,8 @@ from loom.kernel.model.replay_rules import rules_of
 from loom.kernel.model.routed_steps import read_route
 from loom.kernel.model.tallies import Tally
 
+DEFAULT_QUEUE = "default"
+
 
 class Status(StrEnum):
     """The status of an execution. `runnable` and `blocked` are displayed, but not stored."""

@@ -64,7 +64,7 @@ def choose_cut(
     elif cause := locate_cause(head, log, effects, end):
         wanted = Cut(cause.seq, cause.subject)
     elif head.status is Status.COMPLETED and not replaced and not named:
-        raise Invalid(f"{head.execution_id} has completed, and no step has failed: name the step to start at")
+        raise Invalid(f"{head.execution_id} has completed, and no step has failed: name the step to start at (--from)")
     else:
         wanted = Cut(end)
 

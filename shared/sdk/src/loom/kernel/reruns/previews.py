@@ -199,7 +199,7 @@ def explain_condition(call: Rerun, features: Collection[str]) -> str:
     """Return what the promise that nothing happens twice depends on. Empty if the new run would ask instead."""
     if call.cautious:
         return ""
-    condition = "That only holds if no deploy has replaced a step."
+    condition = "If a deploy has renamed or replaced a step, its work may be repeated."
     if REPLAY_10 not in features:
         return condition
     return f"{condition} To be asked first, use `loom rerun --cautious`."

@@ -459,7 +459,7 @@ def _list_remarks(plan: _Plan) -> Iterator[str]:
     yield from explain_sleeps(plan.log, plan.selection, plan.cut.seq)
     yield from inbox.explain_late_withdrawals(plan.selection, plan.messages)
     if plan.cache.unsure and plan.cache.undone:
-        yield "if a step without a result gets other arguments, the new run asks you before that step gets a new key"
+        yield "if an unfinished step now gets different arguments, the new run asks you before that step gets a new key"
     if plan.is_heir:
         yield "the fork takes over the old run's idempotency keys, and what that run owes"
     elif plan.old.debts and not plan.debts.is_owner:

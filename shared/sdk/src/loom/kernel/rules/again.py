@@ -20,7 +20,7 @@ from loom.kernel.rules.earlier_runs import locate_replacement, recall_start, rem
 from loom.kernel.rules.end import cancelled_payload, check_known_tail, end, is_unbegun, request_cancel
 from loom.kernel.rules.idempotency import first_event, has_start_key
 from loom.kernel.rules.sizes import check_payload_size
-from loom.kernel.rules.start import build_started, follow_choice, record_start, refuse_taken, respell
+from loom.kernel.rules.start import build_started, follow_choice, read_delay, record_start, refuse_taken, respell
 from loom.kernel.rules.successors import BY_REQUEST, hand_over, lock_replacement, open_run
 from loom.kernel.store import unawaited_steps
 from loom.kernel.store.change import Change, TxContext
@@ -155,7 +155,7 @@ def add_replacement(old: ChangeBuilder, call: c.Start, window: Window | None = N
     view, tx = old.view, old.tx
     changes = open_run(view, tx, call, call).with_idempotency_key(call.batch_id, digest_of(call))
     changes.update_head(execution_id=ended_link_id(changes.head.ref), not_before=LAST, delay_ms=None)
-    follows = {"execution": old.head.ref, "delay_ms": call.delay_ms}
+    follows = {"execution": old.head.ref, "delay_ms": read_delay(call, tx.now)}
     record_start(changes, call, follows=follows, window=window, caller=changes.tx.caller)
     if earlier := lock_replacement(view, old.head):
         _cancel_follower(old, earlier, changes.head)

@@ -34,7 +34,7 @@ def check_debounce(call: c.Start, *, has_id: bool = True) -> None:
         raise Invalid("a debounced start needs an id, by which later starts find its run: set one")
     elif call.if_exists != "again":
         raise Invalid(f"a debounced start can't have if_exists {call.if_exists}: use again")
-    elif call.delay_ms is not None:
+    elif call.delay_ms is not None or call.begins_at is not None:
         raise Invalid("a debounced start can't have a delay, because the debounce sets its beginning: leave it out")
     elif call.timeout_ms is not None and call.timeout_ms <= min(call.debounce_ms, call.debounce_max_ms or LAST):
         raise Invalid("a debounced start needs a timeout that is longer than its debounce: raise the timeout")

@@ -8,7 +8,7 @@ from itertools import groupby, islice
 
 from loom.ids import ExecutionId, Incarnation, Instant
 from loom.kernel import calls as c
-from loom.kernel.model.heads import ENDED, Head, Status
+from loom.kernel.model.heads import DEFAULT_QUEUE, ENDED, Head, Status
 from loom.kernel.model.pages import fit, size_of
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.records import Meta
@@ -52,6 +52,7 @@ def matches(head: Head, call: c.ListExecutions) -> bool:
         and call.workflow in (None, head.workflow)
         and call.code_version in (None, head.code_version)
         and call.group in (None, head.group)
+        and call.queue in (None, head.queue)
         and call.rerun_of in (None, head.rerun_of)
         and head.execution_id.startswith(call.id_prefix or "")
         and (call.started_since is None or head.created_at >= call.started_since)
@@ -97,6 +98,8 @@ def choose_index(call: c.ListExecutions) -> str | None:
     for member in ("rerun_of", "parent", "blocked", "group"):
         if getattr(call, member):
             return member
+    if call.queue not in (None, DEFAULT_QUEUE):  # the index leaves that queue out, so that it costs most users nothing
+        return "queue"
     return "roots" if call.roots and call.workflow is None else None
 
 

@@ -6,6 +6,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from loom.clock import ms_until
 from loom.errors import AlreadyExists, Deleted, FleetBehind
 from loom.ids import Chain, ExecutionId, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
@@ -179,6 +180,7 @@ def open_head(
     version = call.code_version or choose_version(read_rollout(view, address[0], queue, call.workflow, now), address[1])
     if call.follows_rollout:
         version = follow_choice(view, tx, address, queue, call.workflow, version)
+    delay_ms = read_delay(call, now)
     inbox_mark = None
     if existing is None:
         row_id = tx.new_head()
@@ -201,8 +203,8 @@ def open_head(
         workflow=call.workflow,
         code_version=version,
         queue=queue,
-        not_before=_add_delay(now, call.delay_ms),
-        delay_ms=call.delay_ms,
+        not_before=_add_delay(now, delay_ms),
+        delay_ms=delay_ms,
         deadline_at=_add_delay(now, call.timeout_ms),
         root=incarnation if parent is None else parent.root,
         subject=_choose_subject(call, parent, tx),
@@ -248,6 +250,11 @@ def _choose_flow(call: Opening, parent: Head | None, tx: TxContext) -> tuple[str
     if parent is None:
         return call.group, call.priority
     return call.group or parent.group, parent.priority if call.priority is None else call.priority
+
+
+def read_delay(call: Opening, now: Instant) -> int | None:
+    """Return the call's delay in milliseconds. A caller can't count it from a time, because its retry would differ."""
+    return call.delay_ms if call.begins_at is None else ms_until(call.begins_at, now)
 
 
 def _add_delay(now: Instant, ms: int | None) -> Instant | None:

@@ -623,7 +623,7 @@ class Attempts:
         if running.call is None or running.call.done():
             return (running.adopted_by or self)._leave(running)
         logger.warning(
-            "%s: step %s was cancelled (%s), but its thread still runs and takes a place: "
+            "%s: step %s was cancelled (%s), but its thread still runs, and counts towards `concurrency`: "
             "Loom can only kill a step with `process=True`",
             self.credential,
             name,

@@ -54,7 +54,7 @@ async def describe_configs(admin: AIOKafkaAdminClient, resources: list[ConfigRes
 def _warn_of_configs(cause: str) -> None:
     log.warning(
         "Kafka: the brokers refused DescribeConfigs (%s), so Loom uses its topics without checking their settings: "
-        "compare them with docs/asyncapi.yaml yourself",
+        "compare them with `loom docs asyncapi.yaml` yourself",
         cause,
     )
 

@@ -20,7 +20,7 @@ from loom.variables import read_again
 from loom_servicekit.bus.settings import KafkaSettings
 
 DENIED = (TopicAuthorizationFailedError, GroupAuthorizationFailedError, ClusterAuthorizationFailedError)
-GRANT = "grant Loom's Kafka user the rights that docs/operate/kafka.md lists"
+GRANT = "grant Loom's Kafka user the rights that `loom docs operate/kafka` lists"
 CHECK_NETWORK = "check LOOM_KAFKA_BOOTSTRAP and the network connection to the brokers"
 
 _OUT_OF_DATE = (9, 10)  # OpenSSL's codes of a certificate that isn't valid yet, and of one that has expired

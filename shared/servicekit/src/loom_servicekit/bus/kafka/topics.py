@@ -178,7 +178,7 @@ def _advise(refusal: type[Exception]) -> str:
         return "set --replication to at most the number of brokers"
     if refusal in DENIED:
         return "use a Kafka user that has the right CREATE on Loom's topics"
-    return "change --replication, or create the topic yourself as docs/operate/kafka.md describes"
+    return "change --replication, or create the topic yourself as `loom docs operate/kafka` describes"
 
 
 async def _await_leaders(admin: AIOKafkaAdminClient, names: Sequence[str]) -> None:

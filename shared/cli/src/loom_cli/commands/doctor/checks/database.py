@@ -119,7 +119,7 @@ def _check_snapshot(oldest: OpenSnapshot | None) -> Finding:
         return ok("oldest snapshot", found)
     fix = (
         "let it finish or end it, because claims get slower while it is open: "
-        "see docs/operate/postgres.md#long-snapshots"
+        "see `loom docs operate/postgres#long-snapshots`"
     )
     return warn("oldest snapshot", found, fix)
 
@@ -132,7 +132,7 @@ def _check_schemas(record: Record | None, lost_keys: Mapping[str, str]) -> Itera
         check, needed = f"schema {schema.name}", len(migrations_of(schema))
         found = max(record.get(schema.name, ()), default=0)
         if reason := why_different(schema, record):
-            yield wrong(check, reason, "see docs/operate/upgrading.md")
+            yield wrong(check, reason, "see `loom docs operate/upgrading`")
         elif schema.name in lost_keys:
             yield wrong(check, lost_keys[schema.name], RESTORE_AGAIN)
         elif found == needed:

@@ -55,7 +55,7 @@ class _Probes:
             return ok("proxy: paths", "an escaped slash reached the event store unchanged")
         found = "the proxy decodes or refuses %2F, so names of pins and transcripts with a slash don't arrive intact"
         return wrong(
-            "proxy: paths", found, "let it pass paths on as they are, see docs/operate/operating.md#behind-a-proxy"
+            "proxy: paths", found, "let it pass paths on as they are, see `loom docs operate/operating#behind-a-proxy`"
         )
 
     async def send(self, method: str, path: str, body: bytes | None = None) -> Response | None:

@@ -1,0 +1,109 @@
+"""`loom docs` lists, prints and searches the manual."""
+
+import io
+import pydoc
+import re
+import tomllib
+from pathlib import Path
+
+import pytest
+
+from loom_cli.frame.output import Output
+from loom_cli.manual import search
+from loom_cli.manual.pages import list_files, list_pages
+from tests.fixtures.cli.shell import Shell
+
+QUESTIONS = tomllib.loads(Path(__file__).with_name("questions.toml").read_text("utf-8"))
+
+
+@pytest.fixture(scope="module")
+def index():
+    """Return the index of all pages."""
+    return search.Index(list_pages().values())
+
+
+def list_unanswered(index):
+    """Return the questions that have no right page among their first three results."""
+    found = {question: [each.page.name for each in index.search(question)[:3]] for question in QUESTIONS}
+    return {question: pages for question, pages in found.items() if not set(pages) & set(QUESTIONS[question])}
+
+
+def test_each_question_finds_its_answer(index):
+    """If this fails, put the question's words into the title, a heading or the opening of the right page."""
+    assert len(QUESTIONS) >= 60
+    assert {page for pages in QUESTIONS.values() for page in pages} <= list_pages().keys()
+    assert list_unanswered(index) == {}
+
+
+def test_guides_must_come_before_references(index, monkeypatch):
+    """Negative control: the references have the same words."""
+    monkeypatch.setattr(search, "WEIGHTS", {"reference": 3, "api": 3, "special-cases": 3})
+
+    assert list_unanswered(index)
+
+
+def test_each_link_of_a_printed_page_is_a_command_that_works():
+    """Other links are addresses on the web. A link to Loom's source is printed as plain text."""
+    texts = (re.sub(r"(?ms)^ *```.*?^ *```|`[^`\n]+`", "", page.format()) for page in list_pages().values())
+    targets = {target for text in texts for target in re.findall(r"\]\((?!https?:|mailto:)([^)]*)\)", text)}
+    places = {f"loom docs {name}" for name in list_files()}
+    for page in list_pages().values():
+        places |= {f"loom docs {page.name}#{section.anchor}".removesuffix("#") for section in page.sections}
+
+    assert len(targets) > 300
+    assert targets - places == set()
+
+
+async def test_pages_sections_and_examples_are_printed():
+    """A section has its subsections. The paths that earlier releases print work too."""
+    shell = Shell()
+
+    contents = await shell("docs")
+    section = await shell("docs", "docs/workflows/workflows.md#steps")
+    example, folder = await shell("docs", "examples/shop.py"), await shell("docs", "examples/tutorial/")
+
+    assert re.search(r"^jobs/jobs +Background jobs", contents.out, re.MULTILINE)
+    assert re.findall(r"^#+ .*", section.out, re.MULTILINE) == ["## Steps", "### Retries"]
+    assert example.out == list_files()["examples/shop.py"].read_text("utf-8")
+    assert folder.out == f"{list_files()['examples/tutorial/orders.py'].parent}\n"
+    assert shell.urls == []
+
+
+@pytest.mark.parametrize(
+    ("words", "advice"), [(["jobs/jobs#nothing"], "retries"), (["zzzz"], "other words"), (["?", "the"], "other words")]
+)
+async def test_a_miss_says_what_to_try(words, advice, index, monkeypatch):
+    """Punctuation is no error of syntax."""
+    monkeypatch.setattr("loom_cli.commands.docs.Index", lambda _: index)
+
+    result = await Shell()("docs", *words)
+
+    assert (result.exit, result.out) == (2, "")
+    assert advice in result.err
+
+
+def test_only_a_long_text_on_a_terminal_is_paged(monkeypatch):
+    """A pipe and JSON get the text as it is."""
+    paged, terminal = [], io.StringIO()
+    terminal.isatty = lambda: True
+    monkeypatch.setattr(pydoc, "pager", paged.append)
+    long = "line\n" * 1_000
+
+    Output(stdout=terminal).long_text(None, "short")
+    Output(stdout=terminal, json=True).long_text(None, long)
+    Output(stdout=io.StringIO()).long_text(None, long)
+    Output(stdout=terminal).long_text(None, long)
+
+    assert (paged, terminal.getvalue()) == ([long], "short\nnull\n")
+
+
+async def test_the_first_help_fits_on_a_screen_and_the_full_help_has_every_command():
+    """Scripts that read `loom --help` find what they found before."""
+    shell = Shell()
+
+    plain, short, full = await shell(), await shell("-h"), await shell("--help")
+
+    assert plain.out == short.out
+    assert len(plain.out.splitlines()) <= 24
+    assert max(map(len, plain.out.splitlines())) <= 80
+    assert ("job" in plain.out, "dead-letters" in plain.out, "dead-letters" in full.out) == (True, False, True)
