@@ -25,7 +25,7 @@ async def test_help_lists_every_command_and_exit_code(shell: Shell) -> None:
         assert command.summary in result.out
     for exit in Exit:
         assert f"  {exit:d}  {exit.meaning}" in result.out
-    assert (await shell()).out == result.out
+    assert (await shell("help")).out == result.out
 
 
 async def test_help_lists_the_commands_under_headings_with_the_everyday_ones_first(shell: Shell) -> None:

@@ -84,7 +84,7 @@ async def test_a_start_before_its_worker_passes_and_so_does_its_retry():
     assert (first.status_code, again.status_code, again.json()["id"]) == (202, 202, first.json()["id"])
     assert "warning" not in first.json()
     assert elsewhere.status_code == 202
-    assert elsewhere.json()["warning"].endswith("start it on the queue default")
+    assert elsewhere.json()["warning"].endswith("start it on queue 'default'")
 
 
 @pytest.mark.parametrize("reads", [1, 2, 3])
@@ -119,9 +119,9 @@ async def test_commands_list_workflows_and_only_warn():
     assert "name, [polite]" in table
     assert "Greet somebody." in table
     assert (misspelt[0], unfit[0], fit[0]) == (0, 0, 0)
-    assert "use greet" in misspelt[2]
+    assert "did you mean 'greet'" in misspelt[2]
     assert "name is missing" in unfit[2]
-    assert "fit" not in fit[2]
+    assert "match" not in fit[2]
 
 
 async def test_a_worker_works_with_a_server_that_has_no_descriptions(caplog):

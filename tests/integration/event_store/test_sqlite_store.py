@@ -181,9 +181,8 @@ def test_every_sql_statement_is_used_and_complete(database: str):
     texts = [entry.read_text() for entry in entries if entry.name.endswith(".py")]
     used = set(re.findall(r'"([a-z_]+)"', "".join(texts)))
     derived = {f"due_{about}" for about in ("overdue", "cancels", "deadlines", "closes")}
-    derived |= {
-        f"listed_by_{index}" for index in ("status", "workflow", "parent", "group", "blocked", "rerun_of", "end")
-    }
+    indexes = ("status", "workflow", "parent", "group", "queue", "blocked", "rerun_of", "end")
+    derived |= {f"listed_by_{index}" for index in indexes}
     derived |= {f"make_{what}_with_tags" for what in ("starts", "children")}
     derived |= {f"remove_{table}" for table in used} | {f"numbers_in_{lane}" for lane in get_args(c.AuditLane)}
 

@@ -184,7 +184,7 @@ async def test_a_consumer_that_may_not_read_stays_ready_and_is_not_replaced(secu
 
     async with running_bus(replace(settings, username=GUEST), "timers") as bus:
         subscription = bus.subscribe((ExecutionParked,), asyncio.Queue().put, group="loom-timers")
-        await until(lambda: asyncio.sleep(0, "docs/operate/kafka.md" in caplog.text and subscription in members))
+        await until(lambda: asyncio.sleep(0, "loom docs operate/kafka" in caplog.text and subscription in members))
         member = members[subscription]
         began_at = member.health().now
         await until(lambda: asyncio.sleep(0, member.health().polled_at > began_at + 4))

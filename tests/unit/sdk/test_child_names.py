@@ -1,7 +1,6 @@
 """docs/workflows/child-names.md: one child of a name runs at a time, and clients find that child."""
 
 import asyncio
-import re
 
 import pytest
 
@@ -171,5 +170,5 @@ async def test_the_refusal_of_a_child_s_id_names_the_page(env):
 
     env.work(parent)
 
-    with pytest.raises(loom.ExecutionFailed, match=re.escape(PAGE)):
+    with pytest.raises(loom.ExecutionFailed, match="`loom docs workflows/child-names`"):
         await (await env.client.start(parent)).result()

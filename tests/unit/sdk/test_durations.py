@@ -9,13 +9,17 @@ import loom
 from loom.stores.memory import MemoryEventStore
 
 
-@pytest.mark.parametrize("option", ["delay", "timeout"])
 @pytest.mark.parametrize(
-    ("value", "words"),
+    ("option", "value", "words"),
     [
-        (datetime(2030, 1, 1, tzinfo=UTC), r"is a time, and not a duration: .* `when - datetime.now\(UTC\)`"),
-        (date(2030, 1, 1), "is a time, and not a duration"),
-        ([5], "is not a duration: pass a number of seconds or a timedelta"),
+        (
+            "timeout",
+            datetime(2030, 1, 1, tzinfo=UTC),
+            r"a time, and not a duration: .* `when - datetime.now\(UTC\)`",
+        ),
+        ("timeout", date(2030, 1, 1), "is a time, and not a duration"),
+        ("timeout", [5], "is not a duration: pass a number of seconds or a timedelta"),
+        ("delay", [5], "is not a duration: pass a number of seconds or a timedelta"),
     ],
 )
 async def test_a_start_names_the_fix_for_a_value_that_is_no_duration(option, value, words):

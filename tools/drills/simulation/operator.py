@@ -22,7 +22,7 @@ from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.events import EventKind
 from loom.kernel.model.gates import REPLAY_5, REPLAY_7, REPLAY_10, UNAWAITED_STEPS
 from loom.kernel.model.heads import LIVE, Status
-from loom.kernel.model.questions import is_about_key, locate_question, read_block_code
+from loom.kernel.model.questions import locate_question, read_block_code
 from loom.kernel.model.tallies import count_failed
 from loom.retention.erasures import Erase
 from loom_cli.frame.command import Server
@@ -231,8 +231,9 @@ class Operator:
             if any(sign in run.head.waits[0].operator.reason for sign in HOPELESS):
                 await self._client.fail(run.id, {"type": BY_OPERATOR})
             elif name := locate_question(run.head.waits):
-                repeat |= is_about_key(run.head.waits)  # here, other arguments always mean another effect
-                repeat |= read_block_code(run.head.waits) == BlockCode.REPLACEMENT  # and so does another name
+                code = read_block_code(run.head.waits)
+                # Here, other arguments always mean another effect, and so does another name.
+                repeat |= code in (BlockCode.KEY, BlockCode.KEY_OF_OTHER_CALL, BlockCode.REPLACEMENT)
                 self._ledger.add(Answered(execution_id=run.id, name=name, repeat=repeat))
                 await self._client.resume(run.id, **{"repeat" if repeat else "keep": [name]})
             else:

@@ -182,7 +182,7 @@ def test_start_delay_and_timeout_use_the_stores_clock():
 
 def test_loom_package_exports_only_its_public_names():
     """`loom/__init__.py` holds few names."""
-    public = {name for name, value in vars(loom).items() if not name.startswith("_") and not inspect.ismodule(value)}
+    public = {name for name in dir(loom) if not name.startswith("_") and not inspect.ismodule(getattr(loom, name))}
 
     assert public == set(loom.__all__)
     assert len(loom.__all__) <= 27

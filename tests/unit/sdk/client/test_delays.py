@@ -81,7 +81,7 @@ async def test_a_past_time_starts_at_once_and_a_repeat_is_recognised(env):
     env.work(remind)
 
     await past.result(timeout=60)
-    assert (second.id, second.created) == (first.id, False)
+    assert (second.id, second.chain) == (first.id, first.chain)
 
 
 @virtually
