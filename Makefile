@@ -78,6 +78,7 @@ check: $(DEV) ## Check lint rules, format, types, imports and the repository's o
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
 	$(BIN)/mypy --platform=darwin --cache-dir=.mypy_cache/darwin shared services
+	$(BIN)/mypy --platform=win32 --cache-dir=.mypy_cache/win32 shared services
 	$(BIN)/basedpyright --project .
 	$(BIN)/lint-imports
 	$(BIN)/pytest -q -o testpaths="tests/repo"

@@ -73,9 +73,19 @@ def test_file_of_a_project_hides_no_module_that_a_command_imports_late(tmp_path)
 
 @pytest.mark.exhaustive
 def test_a_client_needs_nothing_that_windows_lacks(tmp_path):
-    """The program loses the modules and names of Unix, after the standard library has chosen its own parts."""
+    """The program loses the modules and names of Unix, after the standard library has chosen its own parts.
+
+    It gets the Windows half of `loom.system`, without the libraries of Windows.
+    """
     program = """
-import asyncio, os, signal, sys
+import asyncio, importlib.util, os, pathlib, runpy, signal, sys, types
+from unittest import mock
+of_windows = dict.fromkeys("msvcrt win32api win32con win32event win32job win32process".split(), mock.Mock())
+file = pathlib.Path(importlib.util.find_spec("loom").origin).with_name("system") / "windows.py"
+signal.SIGBREAK = signal.SIGQUIT
+with mock.patch.dict(sys.modules, of_windows), mock.patch("sys.platform", "win32"):
+    names = {name: value for name, value in runpy.run_path(str(file)).items() if not name.startswith("_")}
+sys.modules["loom.system"] = types.SimpleNamespace(**names)
 sys.modules.update(dict.fromkeys(["resource", "fcntl", "pwd", "grp", "termios", "uvloop"]))
 del os.fork, os.register_at_fork, os.killpg, os.sysconf, signal.SIGKILL, signal.SIGVTALRM, signal.SIGHUP
 import loom

@@ -14,6 +14,7 @@ from difflib import get_close_matches
 from functools import partial
 from typing import TextIO
 
+from loom import system
 from loom.errors import LoomError, Shredded, UnsupportedValue
 from loom.extras import explain_missing
 from loom.kernel.text.commands import Commands
@@ -38,7 +39,8 @@ def run_alone(words: Sequence[str], program: tuple[str, ...] = (), worker: tuple
         program = ("loom",) if shutil.which("loom") else (sys.executable, "-m", "loom")
     loop = _make_loop(words)
     asyncio.set_event_loop(loop)  # libraries may remember it when a user's file imports them
-    work = _begin(words, connect, Output(commands=Commands(program=program, worker=worker)))
+    commands = Commands(program=program, worker=worker, is_for_powershell=system.HAS_POWERSHELL)
+    work = _begin(words, connect, Output(commands=commands))
     with asyncio.Runner(loop_factory=lambda: _make_loop(words) if loop.is_closed() else loop) as runner:
         return work if isinstance(work, int) else runner.run(work)
 
@@ -47,9 +49,7 @@ def _make_loop(words: Sequence[str]) -> asyncio.AbstractEventLoop:
     """Return an event loop for the command. Services get the fast one, if their requirements are installed."""
     if words[0] in services.COMMANDS:
         with suppress(ModuleNotFoundError):
-            from uvloop import new_event_loop
-
-            return new_event_loop()
+            return system.load_service_loop()()
     return asyncio.new_event_loop()
 
 
@@ -66,6 +66,10 @@ def _begin(words: Sequence[str], connect: Connect, output: Output) -> Coroutine[
         return Exit.COMPLETED
     if words[0] not in SUMMARIES:
         output.say(f"loom: unknown command {words[0]}: {_suggest(words[0])}")
+        return Exit.USAGE
+    is_for_servers = words[0] in services.COMMANDS or words[0] == "soak"
+    if is_for_servers and (reason := system.why_unsupported(words[0], "run it on Linux, and develop with `loom dev`")):
+        output.say(f"loom: {reason}")
         return Exit.USAGE
     command = load_command(words[0])
     args = Namespace()

@@ -101,7 +101,7 @@ def _create(args: Namespace, output: Output) -> Exit:
         output.value({"id": key.id, "file": str(args.out)}, str(args.out))
         return Exit.COMPLETED
     output.value({"id": key.id, "key": text}, text)
-    output.hint("export LOOM_API_KEY=...", "copy the key now, it is not shown again")
+    output.hint(output.commands.format_setting("LOOM_API_KEY", "..."), "copy the key now, it is not shown again")
     return Exit.COMPLETED
 
 

@@ -14,6 +14,7 @@ import threading
 from contextlib import suppress
 from dataclasses import dataclass, field
 
+from loom import system
 from loom.threads import start_thread
 from loom_cli.exits import Exit
 from loom_cli.frame.output import Output
@@ -79,7 +80,7 @@ class Copies:
     async def run(self) -> Exit:
         """Return the exit code, once all copies have ended."""
         loop = asyncio.get_running_loop()
-        for number in (signal.SIGINT, signal.SIGTERM):
+        for number in system.STOP_SIGNALS:
             signal.signal(number, lambda *_: loop.call_soon_threadsafe(self._on_signal))
         await asyncio.gather(*map(self._keep, range(1, self._count + 1)))
         return self._exit

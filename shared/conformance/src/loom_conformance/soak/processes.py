@@ -51,7 +51,9 @@ def run_writers(
 
 @contextmanager
 def _start(
-    context: multiprocessing.context.ForkServerContext, writers: int, given: tuple[OpenStore, Ground, Event]
+    context: multiprocessing.context.ForkServerContext,  # type: ignore[name-defined, unused-ignore]  # not on Windows
+    writers: int,
+    given: tuple[OpenStore, Ground, Event],
 ) -> Iterator[dict[Connection, BaseProcess]]:
     """Yield the processes by the pipes on which they report. Kill those that are left."""
     started: dict[Connection, BaseProcess] = {}

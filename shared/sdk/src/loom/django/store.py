@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import asyncio
-import os
 import sys
 import threading
 from typing import TypeVar
 
 from django.core.exceptions import ImproperlyConfigured
 
+from loom import system
 from loom.client.database_store import DatabaseStore
 from loom.client.event_store import HttpEventStore
 from loom.django import project
@@ -75,5 +75,4 @@ def _is_testing() -> bool:
 
 STORE = ProjectStore()
 
-if hasattr(os, "register_at_fork"):  # Windows has no fork
-    os.register_at_fork(after_in_child=STORE.forget)
+system.call_at_fork(after_in_child=STORE.forget)

@@ -15,6 +15,7 @@ from loom.kernel.model.heads import LIVE, Head, Status
 from loom.kernel.model.routed_steps import read_route
 from loom.kernel.model.times import read_moment
 from loom.stores.event_store import EventStore
+from loom.system import is_in_foreground
 from loom_cli.commands.list import iterate_heads
 from loom_cli.commands.replay.backtests import Backtest
 from loom_cli.commands.replay.child import Code
@@ -29,7 +30,6 @@ from loom_cli.frame.arguments import declare_server, duration, filled_text
 from loom_cli.frame.command import Command, Session
 from loom_cli.frame.output import Output, TextBlock, visible
 from loom_cli.frame.progress import measure_progress
-from loom_cli.frame.terminals import is_in_foreground
 from loom_cli.loading.targets import declare_codec, load_codec
 
 PROCESSES_MAX = 4

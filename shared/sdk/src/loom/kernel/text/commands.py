@@ -22,6 +22,7 @@ from loom.kernel.model.tallies import FAILED_ITEMS, count_unsettled
 from loom.kernel.model.times import LAST
 from loom.kernel.store.pauses import suggest_rate
 from loom.kernel.store.rates import WAIT_PREFIX
+from loom.kernel.text import powershell
 
 UNSETTLED = "the outcome is unknown: "
 """Begins the message of a cause whose executions wait for a verdict. Version 0.5.0 has no other sign of that."""
@@ -46,6 +47,7 @@ class Commands:
     namespace: str | None = None
     gates: tuple[str, ...] = ()  # those that are on; the server would refuse an option of any other
     now: Instant | None = None  # the store's time, without which `unpause` gets no `--rate`
+    is_for_powershell: bool = False
 
     @property
     def is_cautious(self) -> bool:
@@ -59,7 +61,14 @@ class Commands:
 
     def format_local(self, verb: str, /, *arguments: str, **options: Option) -> str:
         """Return a command that has no server, such as `loom new`."""
-        return " ".join(map(quote, (*self.program, *verb.split(), *list_words(*arguments, **options))))
+        words = (*self.program, *verb.split(), *list_words(*arguments, **options))
+        return powershell.join(words) if self.is_for_powershell else " ".join(map(quote, words))
+
+    def format_setting(self, name: str, value: str) -> str:
+        """Return the command that sets an environment variable."""
+        if self.is_for_powershell:
+            return f"$env:{name} = {powershell.format_text(value)}"
+        return f"export {name}={quote(value)}"
 
     def format_worker(self, queue: Option) -> str:
         """Return the command that starts a worker."""

@@ -5,7 +5,7 @@ Only Linux kills processes when its memory is full. Elsewhere there is no limit 
 
 from __future__ import annotations
 
-import os
+import mmap
 import sys
 from collections.abc import Iterator
 from contextlib import suppress
@@ -51,12 +51,12 @@ def read_resident(group: int) -> int:
             fields = path.read_text().rpartition(")")[2].split()  # the process name before it may contain anything
             if int(fields[2]) == group:
                 pages += int(fields[21])
-    return pages * os.sysconf("SC_PAGE_SIZE")
+    return pages * mmap.PAGESIZE
 
 
 def read_own_resident() -> int:
     """Return the resident memory of this process in bytes."""
-    return int(Path("/proc/self/statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE")
+    return int(Path("/proc/self/statm").read_text().split()[1]) * mmap.PAGESIZE
 
 
 def _read_machine(root: Path) -> Memory:

@@ -11,6 +11,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import Any, NoReturn
 
+from loom import system
+
 _DEFAULTS: dict[int, Any] = {signal.SIGINT: signal.default_int_handler, signal.SIGTERM: signal.SIG_DFL}
 
 _workers: list[object] = []  # an entry for each worker that runs in this process
@@ -63,12 +65,12 @@ def _exit(error: BaseException | None) -> NoReturn:
 
 def _block_signals() -> None:
     """Delay signals until the new process has its own handlers, because a pool may end it at once."""
-    _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, _DEFAULTS) if _workers else None
+    _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, _DEFAULTS) if _workers else None  # type: ignore[attr-defined, unused-ignore]
 
 
 def _release_signals() -> None:
     if _forking.mask is not None:
-        signal.pthread_sigmask(signal.SIG_SETMASK, _forking.mask)
+        signal.pthread_sigmask(signal.SIG_SETMASK, _forking.mask)  # type: ignore[attr-defined, unused-ignore]
 
 
 def _reset_signals() -> None:
@@ -80,5 +82,4 @@ def _reset_signals() -> None:
     _release_signals()
 
 
-if hasattr(os, "register_at_fork"):  # Windows has no fork
-    os.register_at_fork(before=_block_signals, after_in_parent=_release_signals, after_in_child=_reset_signals)
+system.call_at_fork(before=_block_signals, after_in_parent=_release_signals, after_in_child=_reset_signals)

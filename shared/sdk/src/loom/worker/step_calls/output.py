@@ -69,8 +69,8 @@ def _divert_if_unread(descriptor: int) -> None:
 
 
 def _lacks_reader(descriptor: int) -> bool:
-    if not hasattr(select, "poll"):  # eventlet removes it
+    if not hasattr(select, "poll"):  # Windows lacks it, and eventlet removes it
         return False
     poll = select.poll()
     poll.register(descriptor, 0)
-    return any(events & (select.POLLERR | select.POLLHUP) for _, events in poll.poll(0))
+    return any(events & (select.POLLERR | select.POLLHUP) for _, events in poll.poll(0))  # type: ignore[attr-defined, unused-ignore]

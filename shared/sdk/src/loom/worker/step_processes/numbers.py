@@ -14,9 +14,10 @@ from pathlib import Path
 
 from loom import debuggers
 from loom.client.running_test import is_in_test
+from loom.system import read_size
 from loom.worker.step_calls.threads import CONCURRENCY
 from loom.worker.step_options.ignored import warn_once
-from loom.worker.step_processes.sizes import Memory, count_spare, read_size
+from loom.worker.step_processes.sizes import Memory, count_spare
 
 SETTING = "LOOM_TEST_PROCESSES"
 FEWER_S = 600.0  # with one process fewer after a kill for memory; each return to the old number may cost an attempt
