@@ -34,6 +34,8 @@ PACKAGES = {
     "faketime": {"dnf": "libfaketime", "brew": "libfaketime"},
     "ip": {"apt-get": "iproute2", "dnf": "iproute"},
     "nft": {"apt-get": "nftables", "dnf": "nftables"},
+    "wine": {"apt-get": "wine wine64"},
+    "ld": {"apt-get": "binutils", "dnf": "binutils"},
     "buildah": {"apt-get": "buildah runc mmdebstrap"},
 }
 """The packages of a program, where they don't have the program's name."""

@@ -33,6 +33,7 @@ DRILLS: Mapping[str, Sequence[str]] = {
     "slow-quick": ("NAME=slow", "SLOW=quick"),
     "slow-long": ("NAME=slow", "SLOW=long", "ARGS=--variants quick"),
     "versions": ("NAME=versions", "ARGS=--sample"),
+    "windows": ("NAME=windows",),
     "laws": ("NAME=laws", "MINUTES=3", "PROGRAMS_OF_LAWS=25", "VALUES_OF_LAWS=1000"),
     "shop": ("NAME=shop", "ARGS=--stories 150"),
     "conformance": ("NAME=conformance", "ARGS=--short"),

@@ -9,7 +9,7 @@ VALUES_OF_LAWS ?= 5000
 SLOW ?= $(if $(ARGS),long,long quick system)
 
 # The drills of `make test-long`, beside a short form of the interleavings.
-LONG := slow brokers databases s3 dumps embedded versions chart agents laws shop real-shop conformance access typed-starts \
+LONG := slow brokers databases s3 dumps embedded versions windows chart agents laws shop real-shop conformance access typed-starts \
         boot-storm failover frozen limits budgets asks again killpoints receipts outages pauses batch neighbours bad-days machine shards upgrade last-release jaeger fuzz soak storm network
 
 # A drill without a recipe of its own is a package of tools/drills.
@@ -86,6 +86,8 @@ drill-slow: .system-programs .kafka ## Run the tests that are too slow for CI, s
 drill-upgrade: .postgres .kafka .faketime ## Upgrade from the last release, on SQLite and under load on Postgres with and without services, and check that nothing is lost; ARGS=COMMIT for an earlier one
 drill-last-release: .system-programs .kafka ## Run the last release's own tests of the SDK and the commands on today's source; ARGS=--sample is shorter, and ARGS=tests/unit/cli runs a part
 drill-versions: .postgres ## Run Loom with the oldest and newest Python, libraries and agent frameworks; ARGS=--sample runs fewer tests, and ARGS=--short none
+
+drill-windows: .postgres .wine ## Install the wheel in a Python for Windows, and run the quick start, jobs and the SDK's unit tests under Wine; ARGS="--only quick-start" selects scenes
 
 drill-dumps: $(DEV) .postgres ## Upgrade a database of every released schema, and run the conformance tests on it
 	$(call pytest,tests/long/test_upgraded.py)

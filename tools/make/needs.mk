@@ -60,7 +60,7 @@ install = $(call require,$$($(1)))
 
 PROGRAMS := .postgres .pgbouncer .nginx .chromium .faketime .node .npm .curl .jq
 
-.PHONY: $(PROGRAMS) .stack .test-programs .system-programs .network-programs .kafka .jaeger .helm
+.PHONY: $(PROGRAMS) .stack .test-programs .system-programs .network-programs .wine .kafka .jaeger .helm
 
 $(PROGRAMS): .%:
 	@$(call require,$*)
@@ -77,6 +77,9 @@ $(PROGRAMS): .%:
 
 .network-programs:
 	@$(call require,postgres kafka ip nft go)
+
+.wine:
+	@$(call require,wine ld)
 
 # Maven downloads the jars of Kafka once, into a cache outside the repository.
 .kafka: $(DEV)
