@@ -87,7 +87,7 @@ drill-upgrade: .postgres .kafka .faketime ## Upgrade from the last release, on S
 drill-last-release: .system-programs .kafka ## Run the last release's own tests of the SDK and the commands on today's source; ARGS=--sample is shorter, and ARGS=tests/unit/cli runs a part
 drill-versions: .postgres ## Run Loom with the oldest and newest Python, libraries and agent frameworks; ARGS=--sample runs fewer tests, and ARGS=--short none
 
-drill-windows: .postgres .wine ## Install the wheel in a Python for Windows, and run the quick start, jobs and the SDK's unit tests under Wine; ARGS="--only quick-start" selects scenes
+drill-windows: .postgres .wine ## Install the wheel in a Python for Windows, and run the quick start, jobs and unit tests under Wine; ARGS="--only quick-start" selects scenes
 
 drill-dumps: $(DEV) .postgres ## Upgrade a database of every released schema, and run the conformance tests on it
 	$(call pytest,tests/long/test_upgraded.py)
