@@ -79,8 +79,8 @@ async def _new(args: Namespace, session: Session) -> Exit:
     files = {path: (JOB_TEMPLATE if args.job else TEMPLATE).replace("STEP", step)}
     if args.test:
         files[Path(f"test_{path}")] = TEST_TEMPLATE.replace("GREETING", "Welcome" if args.job else "Hello")
-    if args.test and args.name in ("conftest", "local_loom", "pytest"):
-        output.say(f"loom: pytest needs the name {args.name} itself; choose another name")
+    if args.test and args.name in ("conftest", "execution", "local_loom", "pytest"):
+        output.say(f"loom: the test needs the name {args.name} itself; choose another name")
         return Exit.USAGE
     if taken := list(filter(os.path.lexists, files)):
         output.say(f"loom: {taken[0]} already exists; choose another name")
