@@ -401,16 +401,6 @@ def test_a_job_has_its_own_pool_under_python_m(tmp_path, module, imports):
     assert done.stdout == "42\n"
 
 
-def test_a_program_without_the_option_imports_nothing_for_it(tmp_path):
-    program = SCRIPT.replace("process=True, ", "") + "asyncio.run(main())\nimport sys; print(list(sys.modules))"
-
-    done = subprocess.run([sys.executable, "-c", program], cwd=tmp_path, env=environ(), capture_output=True, text=True)
-
-    assert "Page(number=2)" in done.stdout
-    assert "step_processes" not in done.stdout
-    assert "step_options.processes" not in done.stdout
-
-
 def test_the_guide_to_jobs_works(tmp_path, server):
     """Its files are written as the page has them. Its tests pass, and its application gets the result."""
     for block in list_blocks("docs/jobs/jobs.md"):

@@ -69,7 +69,7 @@ __all__ = [
 ]
 
 # Most programs only define and enqueue work, so they needn't wait for the code that runs it, or for these modules.
-_RUNNERS = {"Worker": "loom.worker.runner", "run_worker": "loom.worker.runner", "embedded": "loom.embedding"}
+_RUNNERS = {"Worker": "loom.running", "run_worker": "loom.running", "embedded": "loom.embedding"}
 _MODULES = ("agents", "django", "flow", "metrics", "receipts", "reruns", "subjects", "testing")
 
 

@@ -90,11 +90,6 @@ def read_time(time: date, user: str) -> Instant:
     return Instant(math.ceil(round(time.timestamp() * 1000, 3)))
 
 
-def ms_until(at: Instant, now: Instant) -> int:
-    """Return the time that is left, from 0 to WAIT_MAX_MS."""
-    return min(max(at - now, 0), WAIT_MAX_MS)
-
-
 def _seconds_of(duration: Duration) -> float:
     try:
         return duration.total_seconds() if isinstance(duration, timedelta) else float(duration)

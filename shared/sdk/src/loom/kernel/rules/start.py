@@ -6,7 +6,6 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from loom.clock import ms_until
 from loom.errors import AlreadyExists, Deleted, FleetBehind
 from loom.ids import Chain, ExecutionId, Incarnation, Instant, Namespace, Sequence, Token
 from loom.kernel import calls as c
@@ -254,7 +253,7 @@ def _choose_flow(call: Opening, parent: Head | None, tx: TxContext) -> tuple[str
 
 def read_delay(call: Opening, now: Instant) -> int | None:
     """Return the call's delay in milliseconds. A caller can't count it from a time, because its retry would differ."""
-    return call.delay_ms if call.begins_at is None else ms_until(call.begins_at, now)
+    return call.delay_ms if call.begins_at is None else max(call.begins_at - now, 0)
 
 
 def _add_delay(now: Instant, ms: int | None) -> Instant | None:

@@ -24,6 +24,7 @@ from loom.kernel.store.flow_control import PRIORITY_MAX
 from loom.kernel.store.rates import INTERVAL_MAX_US
 
 GREATEST = 2**63 - 1
+_YEAR_3000 = 32_503_680_000_000
 _LONE_SURROGATE = re.compile("[\ud800-\udfff]")
 
 _NAME_MAX = 255
@@ -186,6 +187,8 @@ def _number_form(cls: Any, member: str, limits: Limits) -> NumberForm:
     if member.endswith("_ms"):
         greatest = limits.duration_max_ms
         return NumberForm(rule=f"must be 0 to {greatest} milliseconds", greatest=greatest)
+    if member == "begins_at":
+        return NumberForm(rule="must be a time in milliseconds since 1970, before the year 3000", greatest=_YEAR_3000)
     if cls is NewEvent and member == "position":  # whether it may be next is checked later, after the fence
         return NumberForm(rule="must be a number from -2^63 to 2^63-1", least=-GREATEST - 1)
     if member in ("max", "limit"):
