@@ -241,7 +241,8 @@ async def test_mistake_in_passed_code_is_one_warning(desk, decorator):
     assert ran.exit == 0
     assert ran.out.splitlines() == [
         "warning: orders.py:5 in order `time.time()`: the clock is not replay-safe "
-        "in a workflow function: use ctx.now(), or ctx.unchecked() for a log line",
+        "in a workflow function: use ctx.now(), or ctx.unchecked() for a log line. Before you deploy the fix, "
+        "check it with `loom replay`. If open executions no longer match, put the fix under ctx.patched",
         "2 fit",
     ]
 

@@ -132,6 +132,6 @@ def test_the_end_of_an_async_job_leaves_the_session_of_another(tmp_path, scope, 
 @pytest.mark.parametrize("processes", [0, 1])
 def test_each_log_line_has_the_id_of_its_own_request(tmp_path, processes):
     """The second job has the default of its parameter."""
-    done = run_jobs(tmp_path, "A request's id in a job's log", processes)
+    done = run_jobs(tmp_path, "Log the request id in a job", processes)
 
     assert [line for line in done.stderr.splitlines() if line.endswith(" sent")] == ["r-17 sent", "none sent"]

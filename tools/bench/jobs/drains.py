@@ -40,14 +40,12 @@ class Drain:
     unstored: int
 
 
-def drain(name: str, system: System, folder: Path, *, earlier: int = 0) -> Drain:
-    """Run a backlog, behind so many `earlier` jobs. Raises MarkMissing unless all jobs run and are stored."""
+def drain(name: str, system: System, folder: Path) -> Drain:
+    """Run a backlog. Raises MarkMissing unless all jobs run and are stored."""
     marks = folder / "marks"
     marks.write_text("")
     log = folder / "programs.log"
-    order = Order(
-        shape="drain", batch=secrets.token_hex(4), seconds=LATE_S, in_flight=IN_FLIGHT, most=BACKLOG - earlier
-    )
+    order = Order(shape="drain", batch=secrets.token_hex(4), seconds=LATE_S, in_flight=IN_FLIGHT, most=BACKLOG)
     with running_programs(system, 0, marks, log) as programs:
         (client,) = programs.clients
         client.read_line()  # "ready"
@@ -61,11 +59,11 @@ def drain(name: str, system: System, folder: Path, *, earlier: int = 0) -> Drain
     return Drain(rate=BACKLOG / (ended_at - began_at), unstored=unstored)
 
 
-def drain_and_weigh(name: str, system: System, folder: Path, *, earlier: int) -> tuple[Drain, Bytes]:
-    """Also return the bytes of a job. The system's tables must be nearly empty, or the jobs would fill their gaps."""
+def drain_and_weigh(name: str, system: System, folder: Path) -> tuple[Drain, Bytes]:
+    """Also return the bytes of a job. The system's tables must be empty, or the jobs would fill their gaps."""
     assert system.database is not None
     empty = read_number(system.database, SIZE, after="VACUUM FULL")
-    drained = drain(name, system, folder, earlier=earlier)
+    drained = drain(name, system, folder)
     grown = read_number(system.database, SIZE) - empty
     compacted = read_number(system.database, SIZE, after="VACUUM FULL") - empty
     return drained, Bytes(grown=grown // BACKLOG, compacted=compacted // BACKLOG)

@@ -32,18 +32,16 @@ def run_round(systems: Mapping[str, Sequence[System]], seconds: float, folder: P
 
 def _add_drain(name: str, system: System, folder: Path, results: JobResults) -> None:
     (shape,) = system.shapes
-    if shape == "drain":
-        for span, cpu_ms in measure_start(name, system).items():
-            results.starts.setdefault((name, span), []).append(cpu_ms)
-        earlier = 1  # the job of that measurement
-    else:
-        earlier = 0
     if system.database is None or name in results.sizes:
-        drained = drain(name, system, folder, earlier=earlier)
+        drained = drain(name, system, folder)
     else:
-        drained, results.sizes[name] = drain_and_weigh(name, system, folder, earlier=earlier)
+        drained, results.sizes[name] = drain_and_weigh(name, system, folder)
     results.throughput_of(name, 1, shape).add(drained.rate, {})
     results.unstored[name, shape] = max(drained.unstored, results.unstored.get((name, shape), 0))
+    if shape == "drain":
+        # This comes last, because a job in the tables at `VACUUM FULL` would mislead the planner of Postgres.
+        for span, cpu_ms in measure_start(name, system).items():
+            results.starts.setdefault((name, span), []).append(cpu_ms)
 
 
 def _add_turn(name: str, system: System, seconds: float, folder: Path, results: JobResults) -> None:

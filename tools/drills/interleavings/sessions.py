@@ -204,7 +204,7 @@ class OneConnection:
         self._hook = hook
         self._in_use = asyncio.Lock()  # calls that a shared statement has left out go on one after another
 
-    async def run(self, work: Any, *, again: bool = False, more_s: float = 0) -> Any:
+    async def run(self, work: Any, *, again: bool = False, more_s: float = 0, is_urgent: bool = False) -> Any:
         try:
             async with self._in_use:
                 return await work(Gated(self._session, self._hook))

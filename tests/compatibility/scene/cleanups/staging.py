@@ -9,6 +9,7 @@ from __future__ import annotations
 from tests.compatibility.scene.cleanups import workflows as w
 from tests.compatibility.scene.comparing import read_responses
 from tests.compatibility.scene.effects.ledger import create_ledger, running_worker
+from tests.compatibility.scene.effects.workflows import FAR_S
 from tests.compatibility.scene.place import FOREVER, Place, wait_for
 
 
@@ -23,7 +24,7 @@ async def stage(place: Place, soon_s: float) -> None:
             await client.start(w.takes_back.options(id="order"))
             parked = f"{place.path_of('')}?workflow=parcel&statuses=parked"
             wait_for("both parcels", lambda: len(place.ask("GET", parked)["items"]) == 2)
-            await client.cancel("order", reason="not needed")
+            await client.cancel("order", reason="not needed", deadline=FAR_S)  # a record is opened years later
             wait_for("both cleanups", lambda: _count_awaited_messages(place, "order") == 2)
             place.see("batch", "completed")
             await client.start(w.abandons_a_wait.options(id="listener"))
