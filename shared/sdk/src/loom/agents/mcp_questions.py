@@ -137,9 +137,16 @@ def _has_own_handler(session: Any) -> bool:
     handler = getattr(session, "_elicitation_callback", None)
     if handler is None:
         return False
-    wrapped = inspect.getclosurevars(handler).nonlocals.values() if inspect.isfunction(handler) else ()
-    modules = [each.__module__ for each in (handler, *wrapped) if inspect.isfunction(each)]
-    return not any(module.startswith(("mcp.client.", "langchain.mcp.")) for module in modules)
+    return not any(module.startswith(("mcp.client.", "langchain.mcp.")) for module in _list_modules(handler))
+
+
+def _list_modules(handler: object) -> list[str]:
+    """Return the module of a handler, and those of the handlers in it. FastMCP wraps one once or twice, by version."""
+    if not inspect.isfunction(handler):
+        return []
+    is_wrapper = handler.__module__.startswith("fastmcp.")
+    wrapped = inspect.getclosurevars(handler).nonlocals.values() if is_wrapper else ()
+    return [handler.__module__, *(module for each in wrapped for module in _list_modules(each))]
 
 
 def _describe(request: Any) -> Question:
