@@ -485,7 +485,7 @@ def advise_on_retries(step: str | None, *, is_cancelled: bool = False) -> str:
             "after you have given the result."
         )
     remedy = ". The execution is already cancelled" if is_cancelled else ", or cancel the execution"
-    return f"Loom keeps retrying, and each attempt may repeat the step's effect. Fix the cause{remedy}."
+    return f"Loom keeps retrying, and each attempt may repeat the step's effect. Remove the cause{remedy}."
 
 
 def advise_on_debts(cause: Cause) -> Iterator[str]:
