@@ -14,7 +14,7 @@ from loom.kernel.model.gates import FEATURES
 from loom.kernel.model.heads import Node
 from loom.kernel.model.store_limits import Limits
 from loom.stores.memory import MemoryEventStore
-from loom_cli.commands.doctor.checks.store import _check_clock
+from loom_cli.commands.doctor.checks.store import _check_clock, has_live_services
 from loom_conformance import Subject
 from loom_conformance.harness import Harness
 from loom_conformance.waits import timer
@@ -181,3 +181,15 @@ def test_the_library_leaves_no_work_to_a_service_that_was_last_seen_in_the_futur
 
     assert list_standalone([node], NOW + YEAR_MS) == {"timers"}
     assert not list_standalone([node], NOW)
+
+
+async def test_the_doctor_does_not_take_a_service_from_the_future_for_running():
+    """A process that was last seen before the clock went back may be long dead."""
+    clock = ManualClock(NOW + DAY_MS)
+    store = MemoryEventStore(clock)
+    await store.ask(BEAT)
+    assert await has_live_services(store, clock)
+
+    clock.advance(-DAY_MS)
+
+    assert not await has_live_services(store, clock)

@@ -1,4 +1,4 @@
-"""What Loom has acknowledged is on the disk. The drill `machine` checks the same with power cuts."""
+"""Tests that Loom flushes each write to disk before it acknowledges it. The drill `machine` uses power cuts."""
 
 import errno
 import logging

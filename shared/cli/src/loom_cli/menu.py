@@ -96,7 +96,7 @@ FIRST_COMMANDS = {
     ),
     "Run and repair": ("run", "cancel", "resume", "rerun"),
 }  # fmt: skip
-"""What a newcomer needs. Plain `loom` prints them on one screen."""
+"""The commands that plain `loom` lists, by heading. Only those that a newcomer needs, so that they fit one screen."""
 
 TAGLINE = "Loom runs background jobs and workflows that survive crashes."
 

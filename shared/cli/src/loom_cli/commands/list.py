@@ -98,7 +98,6 @@ async def say_pauses(store: EventStore, namespace: str, output: Output) -> None:
 
 
 async def _search(args: Namespace, session: Session) -> Exit:
-    # A plain list would wait for these imports, too.
     if args.counts:
         raise Invalid("--counts counts all executions, so it can't be combined with --search: leave one out")
     output = session.output

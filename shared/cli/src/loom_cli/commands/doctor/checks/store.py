@@ -47,7 +47,7 @@ async def has_live_services(store: EventStore, clock: Clock) -> bool:
     info = await store.ask(c.ReadStore())
     now = clock.now() if info.now is None else info.now
     # Each client on the database reports as an event store, and so does this command.
-    return any(node.role != "event-store" and node.seen_at > now - NODE_LIVE_MS for node in info.fleet)
+    return any(node.role != "event-store" and is_recent(node.seen_at, NODE_LIVE_MS, now) for node in info.fleet)
 
 
 async def check_services(store: EventStore, settings: DoctorSettings, clock: Clock) -> list[Finding]:
