@@ -3,12 +3,10 @@
 import asyncio
 import shutil
 import ssl
-from contextlib import suppress
 
 import pytest
 
 import loom
-from loom.errors import LeaseHeld
 from loom.retention.sweeps import SweepNow
 from tests.fixtures.certificates import issue_certificate, make_authority
 from tests.fixtures.cli import processes
@@ -43,6 +41,8 @@ def stack():
 
 def switch_over(stack, files):
     """Restart the services as the manual says."""
+    # Retention gives up its leadership through the event store. Otherwise its successor couldn't sweep for a minute.
+    stack["retention-1"].stop()
     stack.stop()
     for replica in stack.replicas.values():
         urls = {name: value.replace("http://", "https://") for name, value in replica.environ.items()}
@@ -83,8 +83,7 @@ async def test_an_order_survives_the_switch_and_a_renewal(stack, tmp_path, monke
         await client.send("order", "packed")
 
         assert await client.result("order", timeout=60) == ["shipped", "shipped"]
-        with suppress(LeaseHeld):  # this answer, too, comes from retention, through the event store
-            await client.store.ask(SweepNow(dry_run=False))
+        await client.store.ask(SweepNow(dry_run=False))  # the event store passes this on to retention
         await until(lambda: client.get("order"), lambda head: head.status == "deleted", within_s=60)
 
     store = stack["event-store-1"]
