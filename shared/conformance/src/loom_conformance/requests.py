@@ -70,6 +70,16 @@ async def a_request_waits_is_received_and_gets_its_reply(harness: Harness) -> No
 
 
 @SUITE.case
+async def a_received_request_outlasts_a_park(harness: Harness) -> None:
+    """I66: a workflow may wait for something else before it replies."""
+    execution = await _start_receiving(harness)
+
+    await execution.park(message("other"))
+
+    check_equal(await _read(execution), c.Reply(status="received"))
+
+
+@SUITE.case
 async def a_request_can_be_consumed_and_rejected_in_one_append(harness: Harness) -> None:
     """I66: a rejection is a reply of its own kind."""
     execution = await start_asked(harness)

@@ -256,6 +256,50 @@ async def test_the_sender_of_a_lost_request_gets_unanswered_while_the_run_goes_o
     await env.client.terminate("w")
 
 
+async def lose_and_dismiss_a_request(env):
+    worker = env.work(endless_requests)
+    await env.client.start(endless_requests.options(id="w"))
+    await asyncio.sleep(70)
+    assert await ask_for_item(env) is Unanswered
+    await env.client.dismiss("w", reason="done by hand")
+    return worker
+
+
+async def ask_for_item(env):
+    try:
+        return await env.client.ask("w", "item", id="first", timeout=100)
+    except (Unanswered, ReplyTimeout) as error:
+        return type(error)
+
+
+@virtually
+async def test_a_lost_request_stays_unanswered_after_its_dismissal(env):
+    """I66: a caller that repeats the request would otherwise wait until the run ends."""
+    await lose_and_dismiss_a_request(env)
+
+    assert await ask_for_item(env) is Unanswered
+    await env.client.terminate("w")
+
+
+@loom.workflow(name="endless_requests")
+async def slow_requests(ctx):
+    request = await ctx.request("item")
+    await ctx.sleep(10)
+    await request.reply("thanks")
+
+
+@virtually
+async def test_a_rerun_may_answer_a_request_whose_loss_was_dismissed(env):
+    """I66: the caller must not hear that a request is lost while the new run is working on it."""
+    await env.stop(await lose_and_dismiss_a_request(env))
+    await env.client.terminate("w")
+    await env.client.rerun("w", start_at="0/work/0")
+    env.work(slow_requests)
+    await asyncio.sleep(5)
+
+    assert await ask_for_item(env) == "thanks"
+
+
 @virtually
 async def test_a_cancel_does_not_accuse_a_program_that_keeps_a_wait_for_later(env):
     env.work(races.early_and_late)
@@ -407,10 +451,12 @@ MUTANTS = [
     (explaining._list_taken_in_vain, "DebtState.VOID", "None", of_late("ignores_a_late_cancel")),
     (
         requests._gets_no_reply,
-        "not head.debts.abandoned",
-        "True",
-        test_the_sender_of_a_lost_request_gets_unanswered_while_the_run_goes_on,
+        "head.status == Status.PARKED",
+        "False",
+        test_a_lost_request_stays_unanswered_after_its_dismissal,
     ),
+    (requests._is_lost, "*LISTED, ", "None, ", test_the_sender_of_a_lost_request_gets_unanswered_while_the_run_goes_on),
+    (requests._is_lost, ' if debt["state"] in LISTED', "", test_a_rerun_may_answer_a_request_whose_loss_was_dismissed),
     (Handover._list_wanted, "if state == S.DISMISSED:", "if False:", test_a_rerun_keeps_a_dismissal),
 ]
 

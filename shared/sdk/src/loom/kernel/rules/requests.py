@@ -9,9 +9,9 @@ from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import payloads
 from loom.kernel.model.approvals import DECISION
-from loom.kernel.model.debts import LISTED, fold_debts, read_changes
+from loom.kernel.model.debts import LISTED, DebtState, fold_debts, read_changes
 from loom.kernel.model.events import EventKind, NewEvent
-from loom.kernel.model.heads import Head, InboxMessage, ReplyStatus
+from loom.kernel.model.heads import Head, InboxMessage, ReplyStatus, Status
 from loom.kernel.model.hints import REPLIED
 from loom.kernel.model.raw_json import encode
 from loom.kernel.model.store_limits import Limits
@@ -60,11 +60,22 @@ def _gets_no_reply(view: View, head: Head, message: InboxMessage) -> bool:
         return False
     if head.ended:
         return True
-    if head.debts is None or not head.debts.abandoned:
+    if message.consumed_at_seq is None:
         return False
     # An abandoned wait may have taken the request. Its sender must not wait for the end of the run to learn that.
-    book = fold_debts(view.debt_events((head.row_id,))[head.row_id])
-    return any(debt.get("request") == message.message_id and debt["state"] in LISTED for debt in book.values())
+    if head.debts is not None and head.debts.abandoned:
+        return _is_lost(view, head, message)
+    # The head doesn't count dismissed debts. Most requests get their reply before a park, and are spared this read.
+    return head.status == Status.PARKED and _is_lost(view, head, message)
+
+
+def _is_lost(view: View, head: Head, message: InboxMessage) -> bool:
+    """Return whether this run has listed the request as lost. A dismissal from an earlier run doesn't count."""
+    events = view.debt_events((head.row_id,)).get(head.row_id, [])
+    entries = (debt for event in events for debt in read_changes(event) if debt.get("request") == message.message_id)
+    listed = {debt["step"] for debt in entries if debt["state"] in LISTED}
+    book = fold_debts(events)
+    return any(book[step]["state"] in (*LISTED, DebtState.DISMISSED) for step in listed)
 
 
 def _awaits_reply(changes: ChangeBuilder, message: InboxMessage) -> bool:
