@@ -1,8 +1,10 @@
 """Suggested commands for PowerShell."""
 
+import shlex
+
 import pytest
 
-from loom.kernel.text.commands import Commands
+from loom.kernel.text.commands import Commands, quote_for_any_shell
 
 COMMANDS = Commands(is_for_powershell=True)
 
@@ -38,3 +40,21 @@ def test_each_shell_sets_a_variable_in_its_own_way():
     """PowerShell has no `export`."""
     assert COMMANDS.format_setting("LOOM_URL", "http://a:1") == "$env:LOOM_URL = 'http://a:1'"
     assert Commands().format_setting("LOOM_URL", "http://a:1") == "export LOOM_URL=http://a:1"
+
+
+@pytest.mark.parametrize(
+    ("name", "written"),
+    [
+        ("ship", "ship"),
+        ("undo ship", "'undo ship'"),
+        ("@ada", "'@ada'"),
+        ("a,b", "'a,b'"),
+        ("it's", '"it\'s"'),
+        ("it’s", '"it’s"'),
+        ("it's $5", shlex.quote("it's $5")),
+    ],
+)
+def test_a_stored_message_quotes_a_name_for_both_shells(name, written):
+    """A worker on Linux may write the message that somebody reads on Windows."""
+    assert quote_for_any_shell(name) == written
+    assert shlex.split(written) == [name]

@@ -10,13 +10,14 @@ from pathlib import Path
 from tests.fixtures.paths import ROOT
 from tools.drills.findings import Findings
 from tools.drills.upgrade.releases import extract_release
-from tools.drills.windows import scenes, unit_tests
+from tools.drills.windows import pasting, scenes, unit_tests
 from tools.drills.windows.wine import running_windows
 
 SCENES = {
     "install": scenes.install,
     "quick-start": scenes.follow_quick_start,
     "commands": scenes.use_commands,
+    "powershell": pasting.paste_commands,
     "processes": scenes.run_processes,
     "quarantine": scenes.quarantine,
     "sqlite": scenes.embed_sqlite,

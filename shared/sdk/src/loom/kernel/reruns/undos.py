@@ -5,7 +5,6 @@ A `saga` block that has ended before the cut is *past*: the new run copies its s
 
 from __future__ import annotations
 
-import shlex
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from math import inf
@@ -17,6 +16,7 @@ from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head
 from loom.kernel.reruns.effects import Effect, Effects
 from loom.kernel.reruns.entries import NAMES_SHOWN, SAGA, Entry
+from loom.kernel.text.commands import quote_for_any_shell
 
 
 def list_undone(log: Sequence[Entry], cut: int = 0) -> set[str]:
@@ -60,7 +60,7 @@ def check_names_clear(
             raise Invalid(
                 f"{len(calls):,} calls have the name {name}, but the old run may have reversed only {cleanups:,}. "
                 f"Name each reversed call as undone, by an id such as {' or '.join(calls[-NAMES_SHOWN:])}. "
-                f"If all calls are reversed, add --repeat {shlex.quote(name)}"
+                f"If all calls are reversed, add --repeat {quote_for_any_shell(name)}"
             )
 
 

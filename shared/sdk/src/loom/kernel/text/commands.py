@@ -419,5 +419,21 @@ def quote(word: str) -> str:
     return "$'" + "".join(char if char.isprintable() and char not in "\\'!" else _escape(char) for char in word) + "'"
 
 
+def quote_for_any_shell(word: str) -> str:
+    """Return a word for a message whose writer can't know if its reader has a Unix shell or PowerShell.
+
+    No form suits both if the word has an apostrophe beside a character such as `$`. It then suits a Unix shell.
+    """
+    fits_double_quotes = set(word).isdisjoint(powershell.SPECIAL_IN_DOUBLE_QUOTES + "\\!")
+    if powershell.SINGLE_QUOTE.search(word) and fits_double_quotes:
+        # The shells escape an apostrophe in different ways.
+        return f'"{word}"'
+    quoted = shlex.quote(word)
+    if quoted.startswith("@") or (quoted == word and "," in word):
+        # PowerShell would read a variable or a list.
+        return f"'{word}'"
+    return quoted
+
+
 def _escape(char: str) -> str:
     return "".join(f"\\{byte:03o}" for byte in char.encode("utf-8", "surrogateescape"))

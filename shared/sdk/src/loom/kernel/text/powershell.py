@@ -8,8 +8,8 @@ from collections.abc import Iterable
 _PLAIN = re.compile(r"--?[\w-]*|[\w./\\][\w./\\:=+-]*", re.ASCII)
 """Words that need no quotes. PowerShell would split an option at a dot, and gives `@` and `,` meanings of its own."""
 
-_SINGLE_QUOTE = re.compile("['‘’‚‛]")  # typographic quotes also end a text
-_SPECIAL_IN_DOUBLE_QUOTES = '"$`“”„'
+SINGLE_QUOTE = re.compile("['‘’‚‛]")  # typographic quotes also end a text
+SPECIAL_IN_DOUBLE_QUOTES = '"$`“”„'
 
 
 def join(words: Iterable[str]) -> str:
@@ -22,11 +22,11 @@ def join(words: Iterable[str]) -> str:
 def format_text(text: str) -> str:
     """Return a quoted text. Control characters become escapes, because nobody can copy them."""
     if text.isprintable():
-        return "'" + _SINGLE_QUOTE.sub(r"\g<0>\g<0>", text) + "'"
+        return "'" + SINGLE_QUOTE.sub(r"\g<0>\g<0>", text) + "'"
     return '"' + "".join(map(_escape, text)) + '"'
 
 
 def _escape(char: str) -> str:
     if not char.isprintable():
         return f"`u{{{ord(char):x}}}"
-    return f"`{char}" if char in _SPECIAL_IN_DOUBLE_QUOTES else char
+    return f"`{char}" if char in SPECIAL_IN_DOUBLE_QUOTES else char

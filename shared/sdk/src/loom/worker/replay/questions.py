@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterable
 
 from loom.ids import Instant
 from loom.kernel.model.blocks import BlockCode
 from loom.kernel.model.command_ids import name_in
+from loom.kernel.text.commands import quote_for_any_shell
 from loom.worker.commands.commands import Command
 
 
@@ -24,7 +24,7 @@ class Question(Exception):
 
 
 def _offer_answers(command: Command, code: BlockCode) -> str:
-    name = shlex.quote(name_in(command.id))
+    name = quote_for_any_shell(name_in(command.id))
     if code in (BlockCode.KEY, BlockCode.KEY_OF_OTHER_CALL):
         return f"resume with --keep {name} to use the old idempotency key, or with --repeat {name} to get a new one"
     return f"resume with --keep {name} to use the old outcome, or with --repeat {name} to run it again"

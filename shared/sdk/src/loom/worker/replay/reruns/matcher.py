@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Iterable
 from dataclasses import replace
 from itertools import chain
@@ -13,6 +12,7 @@ from loom.kernel.model.command_ids import branch_in, iterate_branches, name_in
 from loom.kernel.model.debts import DebtState
 from loom.kernel.model.replay_rules import ReplayRules
 from loom.kernel.store.result_cache import Item, read_cleanups
+from loom.kernel.text.commands import quote_for_any_shell
 from loom.worker.commands.commands import BeginChild, Command, RunStep, SendMessage
 from loom.worker.mistakes.findings import warn
 from loom.worker.replay.questions import Question
@@ -99,7 +99,7 @@ class Matcher:
         if not self._is_cautious:
             warn(f"in a rerun, {name} {problem}: use `loom rerun --cautious` to be asked first")
             return
-        repeat = f"resume with --repeat {shlex.quote(name)} if it is further work"
+        repeat = f"resume with --repeat {quote_for_any_shell(name)} if it is further work"
         raise Question(command, problem, BlockCode.REPLACEMENT, f"{repeat}, or deploy code that calls {old} here")
 
     # Outcomes.
@@ -175,7 +175,7 @@ class Matcher:
             offer = (
                 f"If only some calls were reversed, rerun with --undone ID, such as {' or '.join(settled[:IDS_SHOWN])}"
             )
-            flag = shlex.quote(name)
+            flag = quote_for_any_shell(name)
             advice = f"resume with --keep {flag} only if all calls stand, or with --repeat {flag} if none does"
             return Question(command, f"{problem}. {offer}", BlockCode.SETTLED_OUTCOME, advice)
         return Question(command, problem, BlockCode.OUTCOME)
@@ -267,7 +267,7 @@ class Matcher:
         if self._answers.keeps(name) and name in self._outcomes.asking:
             # The item has no outcome to keep, so "keep" only counts if it has answered a question about other calls.
             return
-        repeat = f"resume with --repeat {shlex.quote(name)} to run it for such items"
+        repeat = f"resume with --repeat {quote_for_any_shell(name)} to run it for such items"
         raise Question(command, NEW_WORK, BlockCode.NEW_WORK, f"{repeat}, or put the change under ctx.patched")
 
     # Keys.
