@@ -22,10 +22,10 @@ from loom_servicekit.database.migrations import migrate
 from tests.compatibility.dumps.keeping import restored_database
 from tests.compatibility.records import RECORDS
 from tests.compatibility.scene import shards
-from tests.compatibility.scene.cleanups.staging import stage
 from tests.compatibility.scene.comparing import compare
 from tests.compatibility.scene.place import SETTINGS, Place, service_of
 from tests.compatibility.scene.scenes import finish, list_staged
+from tests.compatibility.scene.wakes.staging import stage
 from tests.fixtures.audits import list_findings
 from tests.fixtures.cli.processes import loom_dev, running_shards
 from tests.fixtures.postgres import Postgres, free_port
@@ -42,6 +42,7 @@ SCENES = (
     "scene-incidents",
     "scene-deploys",
     "scene-cleanups",
+    "scene-wakes",
 )
 """Each release has added one."""
 FIRST, *LATER = RECORDS

@@ -9,24 +9,55 @@ import os
 import sys
 import threading
 from pathlib import Path
+from typing import Annotated
+
+from mcp.server.mcpserver import Elicit, Resolve
+from pydantic import BaseModel
 
 import loom
 from tests.fixtures.doubles.mock_provider import MockProvider
 from tests.long.agents.mcp_server import serve_mcp
-from tests.long.agents.scenarios import SCENARIOS, follow_instructions, make_workflow, open_ticket
-from tests.long.agents.table import ADAPTERS
+from tests.long.agents.scenarios import SCENARIOS, Scenario, follow_instructions, make_workflow, note, open_ticket
+from tests.long.agents.table import ADAPTERS, AgentSpec
 
 LEASE_MS = 10_000
 PATIENCE_S = 120
 
 
-async def stage(url, mcp_url):
+class Confirmation(BaseModel):
+    """The form of the question that `close_ticket` asks."""
+
+    confirm: bool
+
+
+def _ask_before_closing() -> Elicit[Confirmation]:
+    return Elicit("Close the ticket?", Confirmation)
+
+
+async def close_ticket(input: str, answer: Annotated[Confirmation, Resolve(_ask_before_closing)]) -> str:
+    """Close a ticket, on an MCP server that asks its user first."""
+    return note(input, "ticket-closed")
+
+
+RECORDED = SCENARIOS | {
+    "mcp-question": Scenario(
+        AgentSpec("travel", "close_ticket"),
+        answer="after-close_ticket ticket-closed",
+        effects=3,
+        uses_mcp=True,
+        asks=True,
+    ),
+}
+"""The scenarios of a release's record. Only the frameworks turn a tool's question into an approval."""
+
+
+async def stage(url, mcp_url, asking_url):
     """Leave the logs open, and exit without releasing a lease."""
     held, workers = set(), []
 
     def withhold_last_response(asked):
         ledger = Path(asked.prompts[0])
-        scenario = SCENARIOS[ledger.name.partition(".")[2]]
+        scenario = RECORDED[ledger.name.partition(".")[2]]
         if len(ledger.read_text().split()) == scenario.effects - 1:
             held.add(ledger.name)
             threading.Event().wait()
@@ -35,8 +66,11 @@ async def stage(url, mcp_url):
     with MockProvider(withhold_last_response) as provider:
         async with loom.Client(url) as client:
             for adapter in ADAPTERS:
-                for name, scenario in SCENARIOS.items():
-                    id, workflow = f"{adapter}.{name}", make_workflow(adapter, scenario, provider.url, mcp_url)
+                for name, scenario in RECORDED.items():
+                    if scenario.asks and adapter.startswith("plain"):
+                        continue
+                    id = f"{adapter}.{name}"
+                    workflow = make_workflow(adapter, scenario, provider.url, asking_url if scenario.asks else mcp_url)
                     Path(id).touch()  # noqa: ASYNC240
                     await client.start(workflow.options(id=id, queue=id), id)
                     workers.append(asyncio.create_task(loom.Worker(url, [workflow], queue=id, ttl_ms=LEASE_MS).run()))
@@ -50,5 +84,5 @@ if __name__ == "__main__":
     # On a slow machine, LangChain would give up a withheld response, and record a traceback with the paths of .venv.
     os.environ["LANGCHAIN_OPENAI_STREAM_CHUNK_TIMEOUT_S"] = "0"
     os.chdir(sys.argv[2])
-    with serve_mcp(open_ticket) as mcp:
-        asyncio.run(stage(sys.argv[1], mcp))
+    with serve_mcp(open_ticket) as mcp, serve_mcp(close_ticket) as asking:
+        asyncio.run(stage(sys.argv[1], mcp, asking))

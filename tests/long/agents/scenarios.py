@@ -15,7 +15,8 @@ from tests.fixtures.doubles.mock_provider import Call, Say, in_turn
 from tests.long.agents.table import AgentSpec, build
 
 
-def _note(ledger, effect):
+def note(ledger, effect):
+    """Write an effect to the ledger, and return it."""
     with Path(ledger).open("a") as file:
         file.write(f"{effect}\n")
     return effect
@@ -23,22 +24,22 @@ def _note(ledger, effect):
 
 def send_mail(input: str) -> str:
     """Send a mail, in a thread."""
-    return _note(input, "mail-sent")
+    return note(input, "mail-sent")
 
 
 async def book_train(input: str) -> str:
     """Book a train."""
-    return _note(input, "train-booked")
+    return note(input, "train-booked")
 
 
 async def pay(input: str) -> str:
     """Pay, which needs approval."""
-    return _note(input, "bill-paid")
+    return note(input, "bill-paid")
 
 
 async def open_ticket(input: str) -> str:
     """Open a ticket, on the MCP server."""
-    return _note(input, "ticket-opened")
+    return note(input, "ticket-opened")
 
 
 @dataclass(frozen=True)
@@ -51,6 +52,7 @@ class Scenario:
     uses_mcp: bool = False
     stream: bool = False
     budget: int | None = None
+    asks: bool = False  # its MCP server asks a question before it acts
 
 
 SCENARIOS = {
@@ -80,8 +82,8 @@ def follow_instructions(asked):
     ledger, turns = asked.prompts[0], asked.instructions.split()
     chosen = in_turn(*([Call(name, {"input": ledger}) for name in turn.split("+")] for turn in turns))(asked)
     if isinstance(chosen, Say):
-        return Say(f"{_note(ledger, f'after-{turns[-1]}')} {chosen.text}")
-    _note(ledger, f"call_{chosen[0].name}")
+        return Say(f"{note(ledger, f'after-{turns[-1]}')} {chosen.text}")
+    note(ledger, f"call_{chosen[0].name}")
     return chosen
 
 
