@@ -99,7 +99,7 @@ drill-chart: .helm ## Check the Helm charts for every supported version of Kuber
 	@$(GO_PROGRAMS) build kubeconform promtool
 	$(call pytest,tests/long/chart)
 
-drill-cluster: .kafka .helm .jaeger ## Install, use, upgrade, split and remove Loom on the Kubernetes cluster of LOOM_CLUSTER_KUBECONFIG; ARGS="--only split" runs one part
+drill-cluster: .kafka .helm .jaeger ## Install, use, upgrade, split, encrypt and remove Loom on the Kubernetes cluster of LOOM_CLUSTER_KUBECONFIG; ARGS="--only split" runs one part
 	@$(call install,$(IMAGES) --missing --engine buildah)
 	@$(BIN)/python -m tools.drills.cluster $(ARGS)
 

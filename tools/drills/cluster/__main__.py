@@ -24,6 +24,7 @@ from tools.drills.cluster.kubernetes import Namespace, Unexpected, temporary_nam
 from tools.drills.cluster.memory import exceed_at_once, exceed_every_time, exceed_slowly
 from tools.drills.cluster.pauses import paused_shipping
 from tools.drills.cluster.shards import Split
+from tools.drills.cluster.tls import Switch
 from tools.drills.cluster.vendor import start_vendor
 from tools.images import NoImage
 
@@ -69,7 +70,12 @@ def run_split(namespace: Namespace, images: Mapping[str, str], folder: Path) -> 
     Split(namespace, images, say).run()
 
 
-PARTS = {"life": run_life, "guide": run_guide, "split": run_split}
+def run_tls(namespace: Namespace, images: Mapping[str, str], folder: Path) -> None:
+    """Switch an installation to TLS, and renew its certificate."""
+    Switch(namespace, images, folder, say).run()
+
+
+PARTS = {"life": run_life, "guide": run_guide, "split": run_split, "tls": run_tls}
 
 
 def main(parts: Iterable[str]) -> int:
