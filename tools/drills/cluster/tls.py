@@ -75,8 +75,8 @@ class Switch:
         before = self._read_containers()
         renewed = self._write_secret("second")
         deadline = time.monotonic() + RENEWAL_S
-        for role, settings in SETTINGS.items():
-            while self._read_certificate(role, settings().port) != renewed.read_text():
+        for role in SETTINGS:
+            while self._read_certificate(role) != renewed.read_text():
                 if time.monotonic() > deadline:
                     raise Unexpected(f"{role} still serves the old certificate")
                 time.sleep(2)
@@ -93,7 +93,8 @@ class Switch:
         self._in.kubectl("apply", "-f", "-", given=secret)
         return certificate
 
-    def _read_certificate(self, role: str, port: int) -> str:
+    def _read_certificate(self, role: str) -> str:
+        port = int(self._in.kubectl("get", "service", f"loom-{role}", "-o", "jsonpath={.spec.ports[0].port}"))
         with self._in.forwarded(f"loom-{role}", port) as forwarded:
             return ssl.get_server_certificate(("127.0.0.1", forwarded), timeout=30)
 
