@@ -229,7 +229,7 @@ def test_the_job_that_opens_the_readme_runs(tmp_path, monkeypatch) -> None:
         async with Loom() as env:
             env.work(count_lines)
             names = {"count_lines": count_lines}
-            exec(list_blocks("README.md")[2].replace("README.md", str(tmp_path / "lines.py")), names)
+            exec(list_blocks("README.md")[2].replace("README.md", (tmp_path / "lines.py").as_posix()), names)
             return await env.client.result(names["id"])
 
     with patch.dict(sys.modules):

@@ -1,18 +1,19 @@
-"""Quick unit tests of the SDK, on Windows and against the installed wheel."""
+"""The quick unit tests of the SDK, on Windows and against the installed wheel."""
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 
 from tests.fixtures.paths import ROOT
 from tools.drills.windows.terminals import Program, Shell
 from tools.drills.windows.wine import Windows
 
-WITHIN_S = 3600
+WITHIN_S = 1800
 TESTS = ROOT / "tests/unit/sdk"
 
-FOLDERS = ("client", "testing", "wire", "worker/event_loop", "worker/isolation", "worker/leases", "worker/step_calls")
-"""The folders whose tests run."""
+FILES_AT_ONCE = 30
+"""The files of one process. Wine's heap gets slower the longer a process runs, so a single one would take longer."""
 
 WITH_BACKSLASHES = (
     "client/values/test_values_arrive.py::test_values_keep_the_json_of_earlier_releases[WindowsPath]",
@@ -22,24 +23,31 @@ WITH_BACKSLASHES = (
 
 
 def run_unit_tests(windows: Windows, folder: Path) -> None:
-    """Run the tests, and name the files that are left out."""
-    paths = [f"tests/unit/sdk/{each}" for each in FOLDERS]
+    """Run the tests, and name those that are left out."""
+    files = []
     for file in sorted(TESTS.rglob("test_*.py")):
         name = file.relative_to(TESTS).as_posix()
         if reason := _why_left_out(name):
             print(f"left out: {name}, because {reason}")
-            if name.startswith(FOLDERS):
-                paths.append(f"--ignore=tests/unit/sdk/{name}")
+        else:
+            files.append(f"tests/unit/sdk/{name}")
+    options = ["-p", "tools.drills.windows.unix_stand_ins", "-p", "no:cacheprovider", "--variants", "quick", "-q"]
     for name in WITH_BACKSLASHES:
         print(f"left out: {name}, because it expects a Path to be stored as `str` prints it")
-        paths.append(f"--deselect=tests/unit/sdk/{name}")
-    options = ["-p", "tools.drills.windows.unix_stand_ins", "-p", "no:cacheprovider", "--variants", "quick", "-q"]
+        options.append(f"--deselect=tests/unit/sdk/{name}")
+
     shell = Shell(ROOT, windows.environ).export(PYTHONUTF8="1")  # the tests read their files without an encoding
-    with Program(shell, *windows.python, "-m", "pytest", *options, *paths) as tests:
-        code = tests.finish(WITHIN_S)
-        (folder / "output.txt").write_text(tests.text)
-        assert code == 0
-    print(tests.text.strip().splitlines()[-1])
+    passed, failures = 0, []
+    for first in range(0, len(files), FILES_AT_ONCE):
+        # Files among the arguments would run with all their variants.
+        paths = f"testpaths={' '.join(files[first : first + FILES_AT_ONCE])}"
+        with Program(shell, *windows.python, "-m", "pytest", *options, "-o", paths) as tests:
+            code = tests.finish(WITHIN_S)
+        passed += sum(map(int, re.findall(r"(?m)^(?:\d+ failed, )?(\d+) passed", tests.text)))
+        if code != 0:
+            failures.append(tests.text)
+    print(f"{passed} tests have passed")
+    assert not failures, "\n".join(failures)
 
 
 def _why_left_out(name: str) -> str | None:
@@ -49,6 +57,4 @@ def _why_left_out(name: str) -> str | None:
         return "it reads the memory limits of Linux"
     if name.endswith("mutants.py"):
         return "mutants only check the other tests"
-    if not name.startswith(FOLDERS):
-        return "its folder isn't known to pass under Wine"
     return None

@@ -3,6 +3,7 @@
 
 import asyncio
 from datetime import timedelta
+from pathlib import Path
 
 import pytest
 
@@ -95,7 +96,7 @@ def test_each_retry_is_logged_with_the_line_but_without_the_message(caplog):
 
     retries = [record for record in caplog.records if "the next one follows" in record.getMessage()]
     assert [(record.loom_step, record.loom_attempt) for record in retries] == [("fail", 1), ("fail", 2)]
-    assert f"OSError at {__file__}" in retries[0].getMessage()
+    assert f"OSError at {Path(__file__).as_posix()}" in retries[0].getMessage()
     assert "4111" not in caplog.text
 
 

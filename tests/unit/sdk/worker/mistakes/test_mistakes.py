@@ -56,6 +56,7 @@ class World:
         self.database = sqlite3.connect(":memory:")
         self.database.execute("CREATE TABLE payments (cents)")
         self.socket, self.peer = socket.socketpair()
+        self.peer.setblocking(False)
         self.client = loom.Client(MemoryEventStore())
 
     def insert(self):
@@ -63,7 +64,7 @@ class World:
 
     def is_untouched(self):
         with suppress(BlockingIOError):
-            ledger.append(self.peer.recv(1, socket.MSG_DONTWAIT))
+            ledger.append(self.peer.recv(1))
         files = [each.read_bytes() for each in self.file.parent.iterdir()]
         return not ledger and not self.database.total_changes and files == [b"kept"]
 
@@ -270,7 +271,12 @@ def make_order(action, world, **options):
 async def read_end(env):
     """Return the status of the execution, or the reason of its block."""
     head = await env.until("o", "completed", "failed", "blocked")
-    return why_blocked(head.waits) or head.display_status
+    return use_slashes(why_blocked(head.waits) or head.display_status)
+
+
+def use_slashes(text):
+    """On Windows, only the paths that Loom takes from a traceback have forward slashes."""
+    return text.replace(os.sep, "/")
 
 
 def run(workflow, *others, **options):
@@ -284,7 +290,7 @@ def run(workflow, *others, **options):
 
 
 def name_line(action, offset=1):
-    return f"{__file__}:{action.__code__.co_firstlineno + (action.__name__ != '<lambda>') * offset} in "
+    return f"{use_slashes(__file__)}:{action.__code__.co_firstlineno + (action.__name__ != '<lambda>') * offset} in "
 
 
 @pytest.mark.exhaustive(every=5)
@@ -303,7 +309,7 @@ def test_without_strict_one_warning_names_the_line(action, fix, world, caplog):
     assert run(make_order(action, world)) == "completed"
 
     (warning,) = [each.message for each in caplog.records if each.name == "loom.worker.mistakes"]
-    assert warning.startswith(name_line(action))
+    assert use_slashes(warning).startswith(name_line(action))
     assert fix in warning
 
 
@@ -369,9 +375,9 @@ def collect(ctx, world):
 
 
 def get_signal(ctx, world):
-    before = signal.signal(signal.SIGUSR1, lambda *_: world.insert())
-    signal.raise_signal(signal.SIGUSR1)
-    signal.signal(signal.SIGUSR1, before)
+    before = signal.signal(signal.SIGTERM, lambda *_: world.insert())
+    signal.raise_signal(signal.SIGTERM)
+    signal.signal(signal.SIGTERM, before)
 
 
 RIGHT = {

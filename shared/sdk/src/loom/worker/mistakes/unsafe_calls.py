@@ -106,6 +106,9 @@ def classify_built_in(called: Any, caller: FrameType) -> Unsafe | None:
         return kind if set(read_open_mode(caller)) & set("wax+") else None
     if kind is CLOCK and name in _TIME_AT:
         return kind if count_arguments(caller) == _TIME_AT[name] else None
+    if type(owner).__module__ == "_pytest.capture":
+        # On Windows, pytest captures `sys.stdout` in a file with a name, and a user's test would block.
+        return None
     if isinstance(owner, io.IOBase):
         return kind if isinstance(path := getattr(owner, "name", None), str) and os.path.isfile(path) else None
     if isinstance(owner, random.Random):
