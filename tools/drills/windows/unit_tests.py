@@ -15,11 +15,14 @@ TESTS = ROOT / "tests/unit/sdk"
 FILES_AT_ONCE = 30
 """The files of one process. Wine's heap gets slower the longer a process runs, so a single one would take longer."""
 
-WITH_BACKSLASHES = (
-    "client/values/test_values_arrive.py::test_values_keep_the_json_of_earlier_releases[WindowsPath]",
-    "client/values/test_values_law.py::test_generated_values_arrive_with_their_type_and_data",
-    "client/values/test_windows_paths.py::test_other_backslashes_stay",
-)
+_BACKSLASHES = "it expects a Path to be stored as `str` prints it"
+LEFT_OUT = {
+    "client/values/test_values_arrive.py::test_values_keep_the_json_of_earlier_releases[WindowsPath]": _BACKSLASHES,
+    "client/values/test_values_law.py::test_generated_values_arrive_with_their_type_and_data": _BACKSLASHES,
+    "client/values/test_windows_paths.py::test_other_backslashes_stay": _BACKSLASHES,
+    "worker/test_process_parts.py::test_the_containers_limit_counts_and_not_the_nodes_cores": "only Linux has cgroups",
+}
+"""Single tests that can't pass on Windows, each with the reason."""
 
 
 def run_unit_tests(windows: Windows, folder: Path) -> None:
@@ -32,8 +35,8 @@ def run_unit_tests(windows: Windows, folder: Path) -> None:
         else:
             files.append(f"tests/unit/sdk/{name}")
     options = ["-p", "tools.drills.windows.unix_stand_ins", "-p", "no:cacheprovider", "--variants", "quick", "-q"]
-    for name in WITH_BACKSLASHES:
-        print(f"left out: {name}, because it expects a Path to be stored as `str` prints it")
+    for name, reason in LEFT_OUT.items():
+        print(f"left out: {name}, because {reason}")
         options.append(f"--deselect=tests/unit/sdk/{name}")
 
     shell = Shell(ROOT, windows.environ).export(PYTHONUTF8="1")  # the tests read their files without an encoding

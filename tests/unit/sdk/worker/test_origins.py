@@ -4,6 +4,7 @@
 import asyncio
 import json
 import zlib
+from pathlib import Path
 from types import SimpleNamespace
 
 import pytest
@@ -155,5 +156,5 @@ def test_the_workers_error_begins_with_the_execution_and_the_line(how, begins, e
     run_virtually(lambda: _run(how))
 
     (line,) = [record.getMessage().splitlines()[0] for record in caplog.records if record.levelname == "ERROR"]
-    assert line.startswith(f"{begins}{__file__}:")
+    assert line.startswith(f"{begins}{Path(__file__).as_posix()}:")
     assert line.endswith(ends)
