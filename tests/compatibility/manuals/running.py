@@ -22,6 +22,7 @@ EDITS = {
     "from loom_cli.__main__ import run": "from loom_cli.running import run",
     "from loom_cli.command ": "from loom_cli.frame.command ",
     "assert re.search(shown, done.stdout": "assert words[0] != 'result' or re.search(shown, done.stdout",
+    "shown.split('…')": """re.sub('"detail":"(no worker|the arguments)[^…]*', '', shown).split('…')""",
 }
 """Changes to the old tests, where a private name has moved or a message for people differs. Never change a program."""
 

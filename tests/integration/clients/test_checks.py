@@ -54,7 +54,7 @@ async def loom_command(http, *words):
 async def test_starts_that_cannot_run_are_refused_with_a_remedy():
     """The arguments are checked against the version that the execution would get."""
     expected = {
-        "gret": (404, "no worker on queue 'default' runs workflow 'gret': did you mean 'greet'?"),
+        "gret": (404, "no worker on queue 'default' runs workflow 'gret': did you mean 'greet'? To start it anyway"),
         "xyz": (404, "runs workflow 'xyz': the workers there run greet"),
         "greet@7": (404, "runs workflow 'greet@7': use greet@2"),
         "bill": (404, "runs workflow 'bill': start it on queue 'billing'"),

@@ -12,7 +12,7 @@ async def check_start(backend: Backend, start: c.Start) -> str | None:
     """Return a warning, or None. Raises UnknownWorkflow or UnfitArguments, unless the request may be a retry."""
     doubt = await locate_doubt(backend.ask, start)
     if doubt is not None and doubt.refusal is not None and not await _exists(backend, start):
-        raise doubt.refusal(f"{doubt.text}. To start it anyway, add check=false", workflow=start.workflow)
+        raise doubt.refusal(doubt.format_with("To start it anyway, add check=false"), workflow=start.workflow)
     return None if doubt is None else doubt.text
 
 

@@ -64,7 +64,7 @@ async def put_schedule(backend: Backend, request: ClientRequest) -> dict[str, An
     check_wellformed(start, backend.limits)
     doubt = None if request.get(CHECK) is False else await doubt_schedule(backend.ask, start, request.namespace)
     if doubt is not None and doubt.refusal is not None:
-        raise doubt.refusal(f"{doubt.text}. To set the schedule anyway, add check=false", workflow=workflow)
+        raise doubt.refusal(doubt.format_with("To set the schedule anyway, add check=false"), workflow=workflow)
     timing = c.Timing(
         **{name: given[name] for name in ("cron", "zone", "overlap", "catch_up") if name in given},
         every_ms=_read_duration(given, "every"),

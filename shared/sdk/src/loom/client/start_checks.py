@@ -26,6 +26,10 @@ class Doubt:
     text: str
     refusal: type[LoomError] | None = None
 
+    def format_with(self, advice: str) -> str:
+        """Return the text, followed by a sentence of advice."""
+        return f"{self.text} {advice}" if self.text.endswith("?") else f"{self.text}. {advice}"
+
 
 async def locate_doubt(ask: Asker, start: c.Start, *, is_typed: bool = False) -> Doubt | None:
     """Check a start whose input is plain JSON. `is_typed`: the arguments are the words of a command."""

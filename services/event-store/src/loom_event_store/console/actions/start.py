@@ -65,7 +65,7 @@ async def _act(form: Form) -> Response:
     if (doubt := await locate_doubt(form.ask, call)) and doubt.refusal:
         raise doubt.refusal(doubt.text)
     if doubt and WARNED not in form.data:
-        raise Invalid(f"{doubt.text}. If that is right, press the button again")
+        raise Invalid(doubt.format_with("If that is right, press the button again"))
     await form.ask(replace(call, input=await Values(form.ask, form.namespace).write(call.input)))
     return form.go_to(form.address_of(call.execution_id))
 
