@@ -101,6 +101,7 @@ async def test_jobs_of_the_last_release_are_upgraded_as_the_manual_says(postgres
 
     assert codes == [7, 0, 0, 0], printed.getvalue()
     assert "run `loom migrate --embedded`" in printed.getvalue()
+    assert "event store's port" not in printed.getvalue()
 
 
 @pytest.mark.parametrize(

@@ -9,6 +9,7 @@ from loom.client.http.transport import HandshakeFailed, ProxyFailed, Unreachable
 from loom.kernel.model.heads import Status
 from loom.kernel.text.commands import Commands
 from loom.stores.refusals import allows_recreate, is_about_path, is_of_other_part
+from loom.stores.urls import is_database
 from loom.variables import drop_login
 from loom_cli.exits import Exit
 
@@ -46,6 +47,9 @@ def advise(error: e.LoomError, url: str | None = None, commands: Commands | None
     execution, commands = str(error.extensions.get("execution_id", "ID")), commands or Commands()
     match error:
         case e.StoreUnavailable() if is_of_other_part(error):
+            return None
+        case e.StoreUnavailable() if url is not None and is_database(url):
+            # The error names its own fix, and there is no event store whose address could be wrong.
             return None
         case e.StoreUnavailable() if url is not None:
             return _advise_server(url, commands) if is_server_absent(error) else _advise_present_server(error)
