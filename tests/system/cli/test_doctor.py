@@ -129,6 +129,18 @@ async def test_doctor_finds_a_leader_lease_without_a_leader(shell: Shell) -> Non
     assert "loom timers" in found["leader lease timers.overdue"]["fix"]
 
 
+async def test_doctor_accepts_a_lease_that_a_replaced_service_has_given_up(shell: Shell) -> None:
+    """The upgrade page says to run the doctor after each step. A lease that nobody has ever taken is still a fault."""
+    name = "event-store.backlogs"
+    await run_all_services(shell, without=name)
+    assert set(await faults(shell)) == {f"leader lease {name}"}
+
+    lease = await shell.store.ask(c.AcquireLeadership(name=name, owner="old", term=0, ttl_ms=15_000))
+    await shell.store.ask(c.ResignLeadership(name=name, owner="old", term=lease.term))
+
+    assert await faults(shell) == {}
+
+
 async def test_doctor_finds_a_missing_service(shell: Shell) -> None:
     """Without timers every sleep lasts forever. If other processes of the service remain, the silent one is only
     mentioned.

@@ -56,8 +56,12 @@ async def _doctor(args: Namespace, session: Session) -> Exit:
                 )
     except StoreUnavailable as error:
         is_reached = False
-        start = f"start it, or pass --url if it is not at {drop_login(args.url)}"
-        fix = start if is_server_absent(error) else f"correct the cause that was found, or {CHECK_URL}"
+        if is_database(args.url):
+            fix = "correct the cause that was found"
+        elif is_server_absent(error):
+            fix = f"start it, or pass --url if it is not at {drop_login(args.url)}"
+        else:
+            fix = f"correct the cause that was found, or {CHECK_URL}"
         findings = [wrong("event store", error.detail, fix)]
     findings += await _check_dependencies(settings, args.url)
     session.output.result({"checks": findings}, findings_table(findings))

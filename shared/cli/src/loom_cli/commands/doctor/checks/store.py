@@ -148,11 +148,13 @@ def _check_leader_lease(leader_lease: LeaderLease, every_ms: int, now: Instant) 
     holder = f"held by {leader_lease.owner}" if is_taken else "held by nobody"
     last_run = "never" if leader_lease.last_run is None else show_instant(leader_lease.last_run)
     found = f"{holder}, last run {last_run}"
-    is_late = (
-        not is_taken
-        if leader_lease.last_run is None
-        else now - leader_lease.last_run > LATE_ROUNDS * every_ms + LATE_MS
-    )
+    if leader_lease.last_run is not None:
+        is_late = now - leader_lease.last_run > LATE_ROUNDS * every_ms + LATE_MS
+    elif leader_lease.owner is None and leader_lease.term > 0:
+        # The leader has stopped, as in an upgrade, and its successor may only look a minute later.
+        is_late = False
+    else:
+        is_late = not is_taken
     if not is_late:
         return ok(f"leader lease {leader_lease.name}", found)
     service = "event-store" if leader_lease.name == "relay" else leader_lease.name.partition(".")[0]
