@@ -277,10 +277,12 @@ def plain(value: Any) -> Any:
     match value:
         case Enum():
             return value.value
-        case None | bool() | float():
+        case None | bool():
             return value
+        case float():
+            return float(value)  # a subclass may mark the default
         case int():
-            return int(value)  # a subclass may mark the default
+            return int(value)  # likewise
         case str() | Path():
             return str(value)
         case tuple() | list():
