@@ -63,7 +63,7 @@ def convert() -> None:
 
 @loom.workflow
 async def remind(ctx: loom.Context) -> None:
-    await ctx.sleep(3)
+    await ctx.sleep(1800)
     await charge.step("a")
 """
 COMMAND = re.compile(r"^ +(?:\S+ -m )?loom (.*)", re.MULTILINE)  # `python -m loom` if the script isn't in PATH
@@ -167,10 +167,13 @@ def test_an_overdue_timer_leads_to_the_missing_worker(night):
     """The worker that has died also contained the timers service."""
     worker = night.start_worker()
     night.do("start remind --id w")
-    block_until(lambda: "sleeps" in night.run("why w").stdout or night.read_ledger())
+    block_until(lambda: "sleeps" in night.run("why w").stdout)
     worker.kill()
     worker.wait()
     night.execute(f"UPDATE event_store.nodes SET seen_at = seen_at - {HOUR_MS}")
+    earlier = f"wake_at - {HOUR_MS}"
+    waits = f"replace(waits::text, wake_at::text, ({earlier})::text)::jsonb"
+    night.execute(f"UPDATE event_store.heads SET wake_at = {earlier}, waits = {waits}")
 
     _, commands = night.await_need("timer-overdue")
     night.follow_doctor(commands[-1])
