@@ -98,7 +98,8 @@ class Operator:
 
     async def _follow_advice(self, id: str) -> bool:
         lines = re.findall(r"^ +loom (.*?)(?: -n \S+)?$", await self._read("why", id), re.M)
-        commands = list(map(shlex.split, lines))
+        # After a bug, Loom also offers to replace a wrong result. The shop's bugs are all in its code.
+        commands = [shlex.split(line) for line in lines if "STEP=JSON" not in line]
         for_items = [words for words in commands if FAILED_ITEMS in words]
         if for_items and self._world.story.has(SECOND_PASS) and self._world.story.settles == "hand":
             return await self._do(*for_items[0])
