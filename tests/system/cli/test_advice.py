@@ -314,16 +314,14 @@ def test_a_port_that_opens_at_the_import_fails_jobs_and_that_of_the_worker_does_
     jobs.write_text(f"{JOBS}\n{counter}prometheus_client.start_http_server({port}, '127.0.0.1')")
     worker = night.start_worker("--processes", "1")
     night.do("start convert --id w")
-    block_until(night.list_needs)
-    text = night.do("needs")
+    text, (_, remedy) = night.await_need("failed")  # until the worker has started, the need is `no-worker`
     assert "Address already in use" in text
 
     worker.kill()
     worker.wait()
     jobs.write_text(f"{JOBS}\n{counter}")
     night.start_worker("--processes", "1", "--metrics-port", str(port))
-    remedy = COMMAND.findall(text)[1]
-    night.do(f"{remedy} --yes" if remedy.startswith("rerun") else remedy)
+    night.do(f"{remedy} --yes")
 
     night.check_end("convert")
     with urlopen(f"http://127.0.0.1:{port}/metrics") as response:
