@@ -288,6 +288,16 @@ async def test_doctor_checks_the_database_if_the_event_store_is_down(
     assert "schema timers" in {finding["check"] for finding in result.document["checks"]}
 
 
+def test_doctor_does_not_advise_a_server_if_the_url_names_a_database():
+    """Jobs on Postgres have no event store that could be started."""
+    process = loom("doctor", "--json", "--url", "postgresql://loom@127.0.0.1:1/loom", cwd=Path.cwd())
+
+    fault = wrong_of(CommandResult(process.returncode, process.stdout, process.stderr))["event store"]
+
+    assert "the database can't be reached" in fault["found"]
+    assert fault["fix"] == "correct the cause that was found"
+
+
 async def test_doctor_exits_with_2_on_an_invalid_setting(shell: Shell) -> None:
     """The value may hold a password, so it is not printed."""
     result = await shell("doctor", "--db-url", "mysql://secret")
