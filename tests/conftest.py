@@ -27,7 +27,15 @@ hypothesis.settings.load_profile("loom")
 
 
 @pytest.fixture(scope="session", autouse=True)
-def _fork_server() -> Iterator[None]:
+def _own_worker_names(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """Keep the locks of workers' names out of the home folder, where other tests and your own workers have theirs."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("XDG_STATE_HOME", str(tmp_path_factory.mktemp("state")))
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _fork_server(_own_worker_names: None) -> Iterator[None]:
     with forking.forking():
         yield
 
