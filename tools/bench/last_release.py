@@ -10,7 +10,7 @@ from pathlib import Path
 
 from tests.fixtures.paths import ROOT
 
-COMMITS = {"0.6.0": "7dc88f63", "0.7.0": "408a5109", "0.8.0": "60b99185"}
+COMMITS = {"0.6.0": "7dc88f63", "0.7.0": "408a5109", "0.8.0": "60b99185", "0.9.0": "95083083"}
 *_, VERSION = COMMITS
 
 
