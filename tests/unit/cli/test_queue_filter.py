@@ -1,9 +1,23 @@
 """Lists and cancels of one queue, and a start at a given time."""
 
+import asyncio
+import shlex
 from datetime import UTC, datetime
+
+import pytest
 
 import loom
 from tests.fixtures.cli.shell import Shell
+from tests.fixtures.sdk.bad_days import on_loom
+
+sent = []
+
+
+@loom.job(queue="mail", limits=loom.flow.Limit(total=1))
+async def send(address: str) -> None:
+    """Take ten minutes."""
+    await asyncio.sleep(600)
+    sent.append(address)
 
 
 async def test_a_queue_is_listed_and_cleared_without_touching_the_others():
@@ -19,13 +33,52 @@ async def test_a_queue_is_listed_and_cleared_without_touching_the_others():
     assert await list_ids("--queue", "default") == ["b"]
     assert (await shell("cancel", "--queue", "", "--yes")).exit == 2
     assert (await shell("list", "--queue", "mail", "--scheduled")).exit == 2
-    assert (await shell("cancel", "--queue", "mail", "--yes")).exit == 0
+    cleared = await shell("cancel", "--queue", "mail", "--yes")
+    assert (cleared.exit, "warning" in cleared.err) == (0, False)
     assert await list_ids("--status", "pending") == ["d", "b"]
 
     client = loom.Client(shell.store)
     assert [head.execution_id async for head in client.list(queue="ocr")] == ["d"]
     assert [head.execution_id for head in (await client.search("7", queue="ocr")).items] == ["d"]
     assert [match.execution_id for match in (await client.preview_cancel(queue="ocr")).matches] == ["d"]
+
+
+async def start_mails(env):
+    """Return a shell. One job runs, one waits for it, and one is delayed."""
+    sent.clear()
+    env.work(send)
+    for id, delay in {"running": 0, "waiting": 0, "delayed": 3600}.items():
+        await env.client.start(send.options(id=id, delay=delay), id)
+        await asyncio.sleep(10)
+    shell = Shell()
+    shell.store = env.memory
+    return shell
+
+
+@pytest.mark.parametrize("options", [(), ("--yes",)])
+@on_loom
+async def test_clearing_the_queue_of_a_decorator_leads_to_the_jobs_that_it_misses(env, options):
+    """Only the function of such a job runs on the queue, so the filter can't find a delayed job."""
+    shell = await start_mails(env)
+
+    cleared = await shell("cancel", "--queue", "mail", "--status", "pending", *options)
+    assert "Delayed jobs have no step yet, so they will still run" in cleared.err
+    await shell(*shlex.split(cleared.err.partition("next: loom ")[2], comments=True), "--yes")
+    await asyncio.sleep(7200)
+
+    assert sent == []
+    assert (await env.client.get("delayed")).display_status == "cancelled"
+
+
+@on_loom
+async def test_a_cancel_without_a_queue_does_not_warn_of_steps(env):
+    """Other filters find the jobs themselves."""
+    shell = await start_mails(env)
+
+    preview = await shell("cancel", "--status", "pending")
+
+    assert "step:send" in preview.out
+    assert "warning" not in preview.err
 
 
 async def test_a_delay_may_be_a_time_with_a_zone():

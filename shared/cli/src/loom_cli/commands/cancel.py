@@ -14,6 +14,7 @@ from loom.errors import Invalid
 from loom.ids import ANY, Instant
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import encode
+from loom.kernel.model.routed_steps import name_job
 from loom.kernel.text.times import show_instant
 from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
@@ -73,6 +74,7 @@ async def _cancel(args: Namespace, session: Session) -> Exit:
         if args.yes:
             return await _apply(server.store, plan, args, output)
     _preview(plan, output)
+    _warn_of_steps(plan, args, output)
     return Exit.COMPLETED
 
 
@@ -158,7 +160,21 @@ async def _apply(
         output.say(
             "this has cancelled nothing" if total else f"no open execution matches in namespace {plan.namespace}"
         )
+    _warn_of_steps(plan, args, output)
     return Exit.FAILED if report.failed else Exit.COMPLETED
+
+
+def _warn_of_steps(plan: CancelPlan, args: Namespace, output: Output) -> None:
+    """Somebody who clears the queue of a @loom.job(queue=...) mustn't believe that its delayed jobs are gone, too."""
+    names = {name for match in plan.cancels if (name := name_job(match.workflow))}
+    if args.queue is None or not names:
+        return
+    output.warn(
+        "some matches are only steps, whose jobs or workflows are on another queue. If you cancel such a step, "
+        "its job fails. Delayed jobs have no step yet, so they will still run"
+    )
+    for name in sorted(names)[:SHOWN_MAX]:
+        output.hint(output.commands.format("cancel", workflow=name), f"if {name} is a job, finds all of its executions")
 
 
 DETAILS = """
