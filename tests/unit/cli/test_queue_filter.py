@@ -55,6 +55,12 @@ async def start_mails(env):
     return shell
 
 
+async def follow_advice(shell, answer):
+    """Run the printed command with --yes, and wait until each job that is left has ended."""
+    await shell(*shlex.split(answer.err.partition("next: loom ")[2], comments=True), "--yes")
+    await asyncio.sleep(7200)
+
+
 @pytest.mark.parametrize("options", [(), ("--yes",)])
 @on_loom
 async def test_clearing_the_queue_of_a_decorator_leads_to_the_jobs_that_it_misses(env, options):
@@ -62,11 +68,41 @@ async def test_clearing_the_queue_of_a_decorator_leads_to_the_jobs_that_it_misse
     shell = await start_mails(env)
 
     cleared = await shell("cancel", "--queue", "mail", "--status", "pending", *options)
-    assert "Delayed jobs have no step yet, so they will still run" in cleared.err
-    await shell(*shlex.split(cleared.err.partition("next: loom ")[2], comments=True), "--yes")
-    await asyncio.sleep(7200)
+    assert "If you cancel such a step, its job fails" in cleared.err
+    assert "--queue misses the jobs" in cleared.err
+    await follow_advice(shell, cleared)
 
     assert sent == []
+    assert (await env.client.get("delayed")).display_status == "cancelled"
+
+
+@pytest.mark.parametrize("options", [("--prefix", "ann"), ("--group", "ann")])
+@on_loom
+async def test_the_advice_spares_the_jobs_that_the_other_filters_spare(env, options):
+    """Whoever clears one customer's jobs mustn't be told to cancel everybody's."""
+    shell = await start_mails(env)
+    await env.client.start(send.options(id="ann", group="ann"), "ann")
+    await asyncio.sleep(10)
+
+    await follow_advice(shell, await shell("cancel", "--queue", "mail", *options))
+
+    assert sorted(sent) == ["delayed", "running", "waiting"]
+
+
+@pytest.mark.parametrize("options", [(), ("--yes",)])
+@on_loom
+async def test_a_queue_without_matches_may_still_get_delayed_jobs(env, options):
+    """No step exists yet that could give the job away."""
+    env.work(send)
+    await env.client.start(send.options(id="delayed", delay=3600), "delayed")
+    shell = Shell()
+    shell.store = env.memory
+
+    cleared = await shell("cancel", "--queue", "mail", *options)
+    assert "--queue misses the jobs" in cleared.err
+    assert "--workflow NAME" in cleared.err
+    await shell("cancel", "--workflow", "send", "--yes")
+
     assert (await env.client.get("delayed")).display_status == "cancelled"
 
 
@@ -79,6 +115,7 @@ async def test_a_cancel_without_a_queue_does_not_warn_of_steps(env):
 
     assert "step:send" in preview.out
     assert "warning" not in preview.err
+    assert "--queue" not in preview.err
 
 
 async def test_a_delay_may_be_a_time_with_a_zone():

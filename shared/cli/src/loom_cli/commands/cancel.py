@@ -74,7 +74,7 @@ async def _cancel(args: Namespace, session: Session) -> Exit:
         if args.yes:
             return await _apply(server.store, plan, args, output)
     _preview(plan, output)
-    _warn_of_steps(plan, args, output)
+    _explain_queue(plan, args, output)
     return Exit.COMPLETED
 
 
@@ -160,21 +160,28 @@ async def _apply(
         output.say(
             "this has cancelled nothing" if total else f"no open execution matches in namespace {plan.namespace}"
         )
-    _warn_of_steps(plan, args, output)
+    _explain_queue(plan, args, output)
     return Exit.FAILED if report.failed else Exit.COMPLETED
 
 
-def _warn_of_steps(plan: CancelPlan, args: Namespace, output: Output) -> None:
-    """Somebody who clears the queue of a @loom.job(queue=...) mustn't believe that its delayed jobs are gone, too."""
-    names = {name for match in plan.cancels if (name := name_job(match.workflow))}
-    if args.queue is None or not names:
+def _explain_queue(plan: CancelPlan, args: Namespace, output: Output) -> None:
+    """Somebody who clears the queue of a @loom.job(queue=...) mustn't believe that its jobs are gone."""
+    if args.queue is None:
         return
-    output.warn(
-        "some matches are only steps, whose jobs or workflows are on another queue. If you cancel such a step, "
-        "its job fails. Delayed jobs have no step yet, so they will still run"
-    )
+    # Such a job only has a step on that queue, and none before it is due. So even without a match, some may be left.
+    output.say("--queue misses the jobs whose queue is set in @loom.job: cancel those with --workflow NAME instead")
+
+    names = {name for match in plan.cancels if (name := name_job(match.workflow))}
+    if names:
+        output.warn(
+            "some matches are only steps, whose jobs or workflows are on another queue. "
+            "If you cancel such a step, its job fails"
+        )
+    # The command keeps each other filter that a step can match, or it would cancel jobs that the user has spared.
+    kept = {name: getattr(args, name) for name in ("prefix", "group", "since", "until", "parent", "cause")}
     for name in sorted(names)[:SHOWN_MAX]:
-        output.hint(output.commands.format("cancel", workflow=name), f"if {name} is a job, finds all of its executions")
+        command = output.commands.format("cancel", workflow=name, **kept)
+        output.hint(command, f"if {name} is a job, finds the jobs themselves, also the running ones")
 
 
 DETAILS = """
