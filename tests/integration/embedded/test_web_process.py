@@ -3,6 +3,7 @@
 
 import asyncio
 import sys
+from pathlib import Path
 
 import pytest
 
@@ -142,6 +143,18 @@ async def test_a_hint_that_hangs_does_not_fail_its_write(url, monkeypatch):
         is_over.append(True)
 
 
+def is_asleep(pid):
+    """Return whether all threads of the process sleep, and none has run while the others were read."""
+
+    def read():
+        threads = Path(f"/proc/{pid}/task").iterdir()
+        lines = [line for thread in threads for line in (thread / "status").read_text().splitlines()]
+        return [line for line in lines if line.startswith("State:") or "ctxt_switches:" in line]
+
+    first = read()
+    return all("sleeping" in line for line in first if line.startswith("State:")) and read() == first
+
+
 @pytest.mark.exhaustive
 async def test_a_fork_without_the_hooks_of_python_gets_its_own_loop_and_connection(url, monkeypatch):
     """UWSGI forks like this."""
@@ -151,6 +164,8 @@ async def test_a_fork_without_the_hooks_of_python_gets_its_own_loop_and_connecti
     program = await asyncio.create_subprocess_exec(sys.executable, "-c", FORKING_IN_C, str(int(PATIENCE_S)), **pipes)
     assert await program.stdout.readline() == b"ready\n"
     assert await query(url, "SELECT count(*) FROM event_store.heads") == [(1,)]
+    # After such a fork, Python itself hangs if another thread was waiting for the GIL.
+    await until(lambda: is_asleep(program.pid))
 
     await program.communicate(b"\n")
 
