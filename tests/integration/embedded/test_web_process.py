@@ -144,7 +144,7 @@ async def test_a_hint_that_hangs_does_not_fail_its_write(url, monkeypatch):
 
 
 def is_asleep(pid):
-    """Return whether all threads of the process sleep, and none has run while the others were read."""
+    """Return whether all threads of the process sleep. They are read twice, because one may wake in the meantime."""
 
     def read():
         threads = Path(f"/proc/{pid}/task").iterdir()

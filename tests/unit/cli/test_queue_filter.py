@@ -76,10 +76,10 @@ async def test_clearing_the_queue_of_a_decorator_leads_to_the_jobs_that_it_misse
     assert (await env.client.get("delayed")).display_status == "cancelled"
 
 
-@pytest.mark.parametrize("options", [("--prefix", "ann"), ("--group", "ann")])
+@pytest.mark.parametrize("options", [("--prefix", "ann"), ("--group", "ann"), ("--since", "15s")])
 @on_loom
 async def test_the_advice_spares_the_jobs_that_the_other_filters_spare(env, options):
-    """Whoever clears one customer's jobs mustn't be told to cancel everybody's."""
+    """The suggested command keeps the filter, so it only cancels Ann's job."""
     shell = await start_mails(env)
     await env.client.start(send.options(id="ann", group="ann"), "ann")
     await asyncio.sleep(10)
@@ -89,10 +89,31 @@ async def test_the_advice_spares_the_jobs_that_the_other_filters_spare(env, opti
     assert sorted(sent) == ["delayed", "running", "waiting"]
 
 
+@on_loom
+async def test_the_advice_spares_the_jobs_that_were_started_after_until(env):
+    """The suggested command keeps --until, so the job that was started last still runs."""
+    shell = await start_mails(env)
+
+    await follow_advice(shell, await shell("cancel", "--queue", "mail", "--until", "15s"))
+
+    assert sent == ["delayed"]
+
+
+@on_loom
+async def test_no_command_is_suggested_for_the_steps_of_one_parent(env):
+    """With --parent, the command wouldn't find the job. Without it, the command would cancel the other jobs, too."""
+    shell = await start_mails(env)
+
+    preview = await shell("cancel", "--queue", "mail", "--parent", "waiting")
+
+    assert "If you cancel such a step, its job fails" in preview.err
+    assert "next:" not in preview.err
+
+
 @pytest.mark.parametrize("options", [(), ("--yes",)])
 @on_loom
 async def test_a_queue_without_matches_may_still_get_delayed_jobs(env, options):
-    """No step exists yet that could give the job away."""
+    """A delayed job has no step on the queue yet, so the command must mention such jobs even without a match."""
     env.work(send)
     await env.client.start(send.options(id="delayed", delay=3600), "delayed")
     shell = Shell()

@@ -165,7 +165,7 @@ async def _apply(
 
 
 def _explain_queue(plan: CancelPlan, args: Namespace, output: Output) -> None:
-    """Somebody who clears the queue of a @loom.job(queue=...) mustn't believe that its jobs are gone."""
+    """Say that --queue misses the jobs of a @loom.job(queue=...), and suggest a command that finds them."""
     if args.queue is None:
         return
     # Such a job only has a step on that queue, and none before it is due. So even without a match, some may be left.
@@ -177,8 +177,12 @@ def _explain_queue(plan: CancelPlan, args: Namespace, output: Output) -> None:
             "some matches are only steps, whose jobs or workflows are on another queue. "
             "If you cancel such a step, its job fails"
         )
+    if args.parent is not None:
+        # A step's parent is the job itself, so a command that keeps this filter wouldn't find the job.
+        return
+
     # The command keeps each other filter that a step can match, or it would cancel jobs that the user has spared.
-    kept = {name: getattr(args, name) for name in ("prefix", "group", "since", "until", "parent", "cause")}
+    kept = {name: getattr(args, name) for name in ("prefix", "group", "since", "until", "cause")}
     for name in sorted(names)[:SHOWN_MAX]:
         command = output.commands.format("cancel", workflow=name, **kept)
         output.hint(command, f"if {name} is a job, finds the jobs themselves, also the running ones")
