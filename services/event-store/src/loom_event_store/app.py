@@ -18,7 +18,7 @@ from loom_event_store.clients import routes as clients
 from loom_event_store.clients.backend import Backend
 from loom_event_store.console.links import PAGES
 from loom_event_store.monitoring.backlogs import BacklogWatch
-from loom_event_store.monitoring.pending_gates import GateReminder
+from loom_event_store.monitoring.pending_gates import GateOpener
 from loom_event_store.monitoring.stats_loop import StatsLoop
 from loom_event_store.polls.direct_hints import DirectHints
 from loom_event_store.polls.long_polls import LongPolls
@@ -109,7 +109,7 @@ def build_service(
             *shards.defer(
                 relay,
                 Heartbeats(store, "event-store", owner, requires_store=False),
-                GateReminder(store),
+                GateOpener(store),
                 BacklogWatch(store, owner),
                 stats_loop,
             ),

@@ -5,7 +5,6 @@ from __future__ import annotations
 import logging
 from typing import get_args
 
-from loom.errors import NotFound
 from loom.kernel.calls import AuditLane, AuditNext
 from loom.stores.event_store import EventStore
 from loom_servicekit.background.loops import Loop
@@ -48,11 +47,8 @@ class ContinuousAudit:
         if not await self._leadership.acquire_or_renew():
             return None
         left, lanes = self._budget - self._debt, get_args(AuditLane)
-        try:
-            for position, lane in enumerate(lanes):
-                left -= await self._audit(lane, left // (len(lanes) - position))
-        except NotFound:
-            return None  # the event store is older, and is being upgraded
+        for position, lane in enumerate(lanes):
+            left -= await self._audit(lane, left // (len(lanes) - position))
         self._debt = max(0, -left)
         self._leadership.mark_run()
         return EMPTY_MS if left == self._budget else None

@@ -7,7 +7,7 @@ import logging
 from random import Random
 
 from loom import metrics
-from loom.errors import Contended, NotFound, NotYet
+from loom.errors import Contended, NotYet
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.schedules.firing_plans import plan_firing
@@ -30,10 +30,7 @@ class ScheduleFirer:
 
     async def step(self) -> int | None:
         """Fire one time of each schedule that is due. Return the milliseconds until the next one is."""
-        try:
-            due = await self._store.ask(c.ListDueSchedules(within_ms=2 * self._poll_ms, limit=PAGE))
-        except NotFound:  # the event store is older, and has no schedules
-            return None
+        due = await self._store.ask(c.ListDueSchedules(within_ms=2 * self._poll_ms, limit=PAGE))
         if not due.items:
             return None if due.look_at is None else min(due.look_at - due.now, self._poll_ms)
         waiting = self._rng.sample(due.items, len(due.items))  # so that replicas seldom meet at one schedule

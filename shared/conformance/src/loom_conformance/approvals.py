@@ -19,7 +19,6 @@ from loom.ids import Chain
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import DECISION, Approval
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import REPLAY
@@ -294,9 +293,9 @@ async def a_malformed_request_is_refused(harness: Harness) -> None:
 
 
 @SUITE.case
-async def an_approval_keeps_older_workers_away(harness: Harness) -> None:
-    """I56: the first such event raises the replay number, and the log keeps its rules. The next link has neither."""
-    async with harness.gate_off(REPLAY_7):
+async def an_approval_raises_the_replay_number_of_an_old_log(harness: Harness) -> None:
+    """The number tells that a log may have approvals, and the log keeps its rules. The next link has neither."""
+    with harness.earlier_rules(4):
         execution = await harness.start_owned()
     before = await execution.head()
 

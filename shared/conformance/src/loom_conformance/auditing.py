@@ -9,7 +9,6 @@ from typing import Any
 from loom.errors import Deleted, ExecutionPinned, Gone, IllegalTransition, NotFound, Stale
 from loom.ids import Incarnation, Namespace, Token
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Status
 from loom.kernel.model.hints import ChildDone, ExecutionParked
 from loom.kernel.model.log_digests import digest_log
@@ -390,8 +389,8 @@ async def pages_cover_a_namespace_and_findings_are_listed(harness: Harness) -> N
 
 @SUITE.case
 async def a_repair_restores_the_replay_number(harness: Harness) -> None:
-    """Otherwise older workers would claim the log, and its approvals would stay open after its end."""
-    async with harness.gate_off(REPLAY_7):
+    """Otherwise the approvals of an old log would stay open after its end."""
+    with harness.earlier_rules(4):
         asking = await park_and_leave(await start_asking(harness), FOR_DECISION)
         parent = await harness.start_owned()
     await parent.start_child("kid")

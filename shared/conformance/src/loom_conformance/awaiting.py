@@ -7,7 +7,6 @@ import json
 from loom.errors import IllegalTransition, Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_5, REPLAY_7
 from loom.kernel.model.parks import answer_from_children
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
@@ -179,13 +178,11 @@ async def a_park_that_no_child_could_answer_is_refused(harness: Harness) -> None
 
 
 @SUITE.case
-async def marks_need_their_gate_and_keep_older_workers_away(harness: Harness) -> None:
-    """I56: an older store would never resume the execution, and an older worker couldn't replay it."""
-    async with harness.gate_off(REPLAY_7):
+async def marks_raise_the_replay_number_of_an_old_log(harness: Harness) -> None:
+    """The log keeps its rules."""
+    with harness.earlier_rules(4):
         parent, _ = await _start_family(harness, "a")
     rules = (await parent.head()).replay
-    async with harness.gate_off(REPLAY_5):
-        await check_refused(Invalid, parent.park(awaited(), begun=("a",)))
 
     await parent.park(awaited(), begun=("a",))
 

@@ -6,11 +6,10 @@ import asyncio
 from dataclasses import replace
 from fractions import Fraction
 
-from loom.errors import FleetBehind, IllegalTransition, Invalid, LimitReached, NotFound
+from loom.errors import IllegalTransition, Invalid, LimitReached, NotFound
 from loom.kernel import calls as c
 from loom.kernel.model.budget_waits import HINT_KIND, Demand
 from loom.kernel.model.budgets import BUDGETS_MAX, Budget, make_tree_id
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.hints import ExecutionParked
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
@@ -182,16 +181,15 @@ async def the_budget_of_a_tree_goes_with_its_last_execution(harness: Harness) ->
 
 
 @SUITE.case
-async def a_budget_needs_its_gate_and_keeps_older_workers_away(harness: Harness) -> None:
-    """I56: also from the children, if the gate is off again."""
-    async with harness.gate_off(REPLAY_7):
-        parent = await harness.start_owned()
-        await check_refused(FleetBehind, parent.declare())
-    await parent.declare()
-    async with harness.gate_off(REPLAY_7):
-        child = await parent.start_child("a", code_version="0")
+async def a_budget_raises_the_replay_number_of_an_old_log(harness: Harness) -> None:
+    """The log keeps its rules."""
+    with harness.earlier_rules(4):
+        execution = await harness.start_owned()
 
-    check_equal([(await each.head()).replay for each in (parent, child)], [7, 7])
+    await execution.declare()
+
+    head = await execution.head()
+    check_equal((head.replay, head.replay_rules), (7, 4))
 
 
 @SUITE.case

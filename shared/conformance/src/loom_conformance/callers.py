@@ -10,12 +10,11 @@ from collections.abc import Awaitable
 from typing import Any, TypeVar
 
 from loom import acting
-from loom.errors import FleetBehind, Forbidden, Invalid
+from loom.errors import Forbidden, Invalid
 from loom.ids import ANY
 from loom.kernel import calls as c
 from loom.kernel.model.callers import Identity
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_9
 from loom_conformance.approvals import decide_call, requested, start_asking
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
@@ -168,12 +167,9 @@ async def only_members_decide_for_a_group(harness: Harness) -> None:
 
 
 @SUITE.case
-async def groups_and_exclusions_need_names_and_their_gate(harness: Harness) -> None:
-    """I56: an older store would let everybody decide."""
+async def groups_and_exclusions_need_names(harness: Harness) -> None:
+    """Anything else might let everybody decide."""
     execution = await harness.start_owned()
 
     await check_refused(Invalid, execution.append(requested(not_by=[None])))
     await check_refused(Invalid, execution.append(requested(groups="finance")))
-    async with harness.gate_off(REPLAY_9):
-        await check_refused(FleetBehind, execution.append(requested(groups=["finance"])))
-        await check_refused(FleetBehind, execution.append(requested(not_by=["ada"])))

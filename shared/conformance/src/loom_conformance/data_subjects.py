@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from loom.errors import FleetBehind, Invalid
+from loom.errors import Invalid
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_5
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Execution, Harness
@@ -48,14 +47,6 @@ async def a_tombstone_has_no_subject(harness: Harness) -> None:
 
     check_equal(await _list_subjects(execution), [None])
     check_equal(await _list_subjects(await execution.recreate(subject="other")), ["other"])
-
-
-@SUITE.case
-async def a_subject_needs_its_feature_gate(harness: Harness) -> None:
-    """I56: an older event store would start the next link without it."""
-    async with harness.gate_off(REPLAY_5):
-        await check_refused(FleetBehind, harness.start(subject=CUSTOMER))
-        await harness.start()
 
 
 async def _list_subjects(*executions: Execution) -> list[str | None]:

@@ -6,9 +6,8 @@ import json
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import AlreadyExists, FleetBehind, Invalid, KeyReused, NotYet
+from loom.errors import AlreadyExists, Invalid, KeyReused, NotYet
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.raw_json import RawJson
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
@@ -143,14 +142,12 @@ async def starts_and_a_claim_exclude_each_other(harness: Harness) -> None:
 
 
 @SUITE.case
-async def a_debounced_start_needs_fitting_members_and_its_gate(harness: Harness) -> None:
-    """It needs `again`, a queue and time to begin, but no delay. Older servers would let an outdated input count."""
+async def a_debounced_start_needs_fitting_members(harness: Harness) -> None:
+    """It needs `again`, a queue and time to begin, but no delay."""
     first = _first(harness)
     wrong = ({"if_exists": "raise"}, {"if_exists": "replace"}, {"queue": None}, {"delay_ms": 1}, {"timeout_ms": 1})
     for members in (*wrong, {"debounce_ms": None, "debounce_max_ms": 1}):
         await check_refused(Invalid, harness.store.ask(_next(first, 1, **members)))
-    async with harness.gate_off(REPLAY_7):
-        await check_refused(FleetBehind, harness.store.ask(first))
 
 
 @SUITE.case

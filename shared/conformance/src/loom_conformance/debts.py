@@ -10,7 +10,6 @@ from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.debts import CHANGES_MAX, GIVEN_UP_MS, DebtCounts
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_8
 from loom.kernel.model.heads import Status
 from loom.kernel.model.parks import CANCELLED_CHILDREN
 from loom.kernel.model.raw_json import encode
@@ -142,8 +141,8 @@ async def no_append_hides_a_debt_that_it_does_not_settle(harness: Harness) -> No
 
 @SUITE.case
 async def a_log_with_older_rules_has_no_debts(harness: Harness) -> None:
-    """I56: older servers and workers may still read it."""
-    async with harness.gate_off(REPLAY_8):
+    """Its replay wouldn't read them."""
+    with harness.earlier_rules(7):
         execution = await start_with(harness, *pay())
 
     await _check_debts(execution)

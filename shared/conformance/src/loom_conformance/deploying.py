@@ -6,7 +6,6 @@ from typing import Any
 
 from loom.errors import Gone, IllegalTransition, Invalid, KeyReused, LeaseHeld, Stale, UnchangedMismatch
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_5, REPLAY_7
 from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
@@ -106,31 +105,14 @@ async def a_repeated_move_writes_nothing(harness: Harness) -> None:
 
 
 @SUITE.case
-async def a_patch_keeps_older_workers_away(harness: Harness) -> None:
-    """I56: they would ignore the event. The log keeps its rules."""
-    async with harness.gate_off(REPLAY_7):
-        execution = await harness.start_owned(queue=(queue := mint("queue")))
-    rules = (await execution.head()).replay_rules
-    await execution.append("STEP_COMPLETED", PATCHED)
-    await execution.release()
+async def a_patch_leaves_an_old_log_its_rules(harness: Harness) -> None:
+    """I56: under newer rules, its replay might take another way."""
+    with harness.earlier_rules(4):
+        execution = await harness.start_owned()
 
-    check_equal((await execution.head()).replay_rules, rules)
-    check_equal(await _poll(execution, queue, "0", replay=4), 0)
-    check_equal(await _poll(execution, queue, "0", replay=5), 1)
+    await execution.append("STEP_COMPLETED", PATCHED, event(PATCHED.kind, {"name": "loom.routed"}))
 
-
-@SUITE.case
-async def the_patch_of_routed_steps_keeps_workers_before_7_away(harness: Harness) -> None:
-    """I56: they would block at the child of a step. The log keeps its rules."""
-    async with harness.gate_off(REPLAY_7):
-        execution = await harness.start_owned(queue=(queue := mint("queue")))
-    rules = (await execution.head()).replay_rules
-    await execution.append(event(PATCHED.kind, {"name": "loom.routed"}))
-    await execution.release()
-
-    check_equal((await execution.head()).replay_rules, rules)
-    check_equal(await _poll(execution, queue, "0", replay=6), 0)
-    check_equal(await _poll(execution, queue, "0", replay=7), 1)
+    check_equal((await execution.head()).replay_rules, 4)
 
 
 @SUITE.case
@@ -141,15 +123,6 @@ async def a_patch_needs_a_name(harness: Harness) -> None:
     async with harness.check_unchanged(execution):
         for payload in (None, ["name"], {"name": 1}):
             await check_refused(Invalid, execution.append(event(PATCHED.kind, payload)))
-
-
-@SUITE.case
-async def a_patch_needs_its_feature_gate(harness: Harness) -> None:
-    """I56: an older event store would take it for the answer to a park."""
-    async with harness.gate_off(REPLAY_7):
-        execution = await harness.start_owned()
-    async with harness.gate_off(REPLAY_5):
-        await check_refused(IllegalTransition, execution.append(PATCHED))
 
 
 async def _poll(execution: Execution, queue: str, version: str, replay: int = REPLAY) -> int:

@@ -9,7 +9,6 @@ from loom.errors import IllegalTransition, Invalid, SequenceConflict, Stale
 from loom.ids import Instant
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_11
 from loom.kernel.model.raw_json import RawJson, encode
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
@@ -181,8 +180,8 @@ async def other_events_are_never_early(harness: Harness) -> None:
 
 @SUITE.case
 async def a_log_with_older_rules_takes_no_early_input(harness: Harness) -> None:
-    """I56: an older worker would replay the input with another time."""
-    async with harness.gate_off(REPLAY_11):
+    """In such a log, the place of each event counts."""
+    with harness.earlier_rules(2):
         execution = await harness.start_owned()
 
     await _check_illegal(execution, await _make_message(execution))

@@ -5,9 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import Deleted, FleetBehind, NotFound, TooLarge
+from loom.errors import Deleted, NotFound, TooLarge
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Status
 from loom.kernel.model.store_limits import TOGETHER_MAX
 from loom_conformance.case import Suite
@@ -228,8 +227,6 @@ async def a_pointer_goes_after_its_object(harness: Harness) -> None:
 
 
 @SUITE.case
-async def an_erasure_has_limits_and_a_gate(harness: Harness) -> None:
-    """I56."""
+async def an_erasure_has_limits(harness: Harness) -> None:
+    """One call must not keep its locks for long."""
     await check_refused(TooLarge, _erase(harness, schedules=("a",) * (TOGETHER_MAX + 1)))
-    async with harness.gate_off(REPLAY_7):
-        await check_refused(FleetBehind, _erase(harness))

@@ -247,7 +247,7 @@ async def listeners_need_nobody_and_nothing_is_counted_twice(harness: Harness) -
 
     check_equal([need.code for need in needs.items], ["blocked", "failed", "no-worker", "approval"])
     check_equal([need.count for need in needs.items], [1, 1, 1, 1])
-    check_equal(needs.others, "Going on without you: 1 sleeping, 2 listening for a message, 1 waiting for children.")
+    check_equal(needs.others, "In progress: 1 sleeping, 2 waiting for a message, 1 waiting for children.")
 
 
 @SUITE.case
@@ -388,7 +388,7 @@ async def steps_that_keep_failing_are_needs_by_their_cause(harness: Harness) -> 
 
     needs = await _needs(harness)
     check_equal([need.oldest for need in needs.items], [(parked.ref, running.ref), (other.ref,)])
-    check_equal(needs.others, "Going on without you: 1 running or next in a queue.")
+    check_equal(needs.others, "In progress: 1 running or queued.")
     check_equal((await harness.store.ask(c.ListNamespaceNeeds(namespace=Namespace(mint("n"))))).items, ())
 
     await parked.terminate()

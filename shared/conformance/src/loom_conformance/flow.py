@@ -5,14 +5,13 @@ from __future__ import annotations
 from collections import Counter
 from typing import Any
 
-from loom.errors import FleetBehind, Invalid, NotYet
+from loom.errors import Invalid, NotYet
 from loom.ids import ChainRef
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FLOW_CONTROL
+from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import LEASE_MS, SHORT_LEASE_MS, WORKFLOW, Execution, Harness, mint, mint_grant_secret
-from loom_conformance.subject import NotReachable
 from loom_conformance.waits import message
 
 SUITE = Suite("flow")
@@ -140,7 +139,7 @@ async def a_poll_passes_what_it_cannot_run(harness: Harness) -> None:
     await harness.start(group="a", priority=5, delay_ms=3_600_000)
     known = await harness.start(group="a")
 
-    await check_polled(harness, replay=1)
+    await check_polled(harness, replay=REPLAY - 1)
     await check_polled(harness, quarantined=True)
     await check_polled(harness, known)
     await check_polled(harness, other, workflows=(f"{WORKFLOW}@2",))
@@ -197,21 +196,3 @@ async def a_paused_queue_gives_nothing_out(harness: Harness) -> None:
     check_equal((await harness.store.ask(c.ReadWhy(**parked.at))).reasons[0].code, "paused", "the reason")
     check_equal((await harness.store.ask(c.ResumeQueue(**name_queue(harness)))).paused_at, None, "the end of the pause")
     await check_polled(harness, parked, grouped)
-
-
-@SUITE.case
-async def flow_control_needs_its_feature_gate(harness: Harness) -> None:
-    """I56: an older event store would start the next link without its group, and ignore limits in a claim by id."""
-    if harness.subject.hook is None:
-        raise NotReachable("switches a feature gate, so it needs a store that exists only for tests, with a test hook")
-    parent = await harness.start_owned()
-    await harness.store.ask(c.SwitchFeature(name=FLOW_CONTROL, on=False))
-    try:
-        await check_refused(FleetBehind, harness.start(group="a"))
-        await check_refused(FleetBehind, harness.start(priority=1))
-        await check_refused(FleetBehind, parent.start_child("kid", code_version="0", group="a"))
-        await check_refused(FleetBehind, harness.store.ask(c.SetLimit(**name_queue(harness), group="a", running=1)))
-        await check_refused(FleetBehind, harness.store.ask(c.PauseQueue(**name_queue(harness))))
-        await harness.store.ask(c.ResumeQueue(**name_queue(harness)))
-    finally:
-        await harness.store.ask(c.SwitchFeature(name=FLOW_CONTROL, on=True))

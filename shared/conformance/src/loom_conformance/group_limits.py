@@ -265,7 +265,7 @@ async def limited_executions_are_counted_apart_from_running_ones(harness: Harnes
 
     needs = await harness.store.ask(c.ListNamespaceNeeds(namespace=harness.namespace))
 
-    check_equal(needs.others, "Going on without you: 1 running or next in a queue, 2 waiting for a limit.")
+    check_equal(needs.others, "In progress: 1 running or queued, 2 waiting for a limit.")
 
 
 @SUITE.case

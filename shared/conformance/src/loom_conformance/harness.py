@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import secrets
-from collections.abc import AsyncIterator, Callable
-from contextlib import asynccontextmanager
+from collections.abc import AsyncIterator, Callable, Iterator
+from contextlib import asynccontextmanager, contextmanager
 from dataclasses import replace
 from typing import Any
 
@@ -31,8 +31,9 @@ from loom.kernel.model.hints import Envelope
 from loom.kernel.model.parks import Edge, Wait
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.records import Meta, StepReport, Transcript
+from loom.kernel.model.releases import RELEASE
 from loom.kernel.model.store_limits import Limits
-from loom.stores.event_store import EventStore, TestHook, iterate_pages
+from loom.stores.event_store import DamageHook, EventStore, TestHook, iterate_pages
 from loom.stores.timer_store import ReadTimers, TimerStore
 from loom_conformance.checks import Broken, attempt, check_equal
 from loom_conformance.subject import NotReachable, Subject
@@ -81,6 +82,7 @@ class Harness:
         self.namespace = Namespace("conformance")
         self.queue = mint("queue")
         self._prefix = case_id.replace("/", ".")[:80]
+        self._earlier_rules: int | None = None
 
     @property
     def hook(self) -> TestHook:
@@ -139,8 +141,17 @@ class Harness:
 
     async def send_heartbeat(self, instance: str, features: tuple[str, ...] = FEATURES) -> tuple[str, ...]:
         """Report an instance that knows `features`, in a role that no service has. Return the gates that are on."""
-        call = c.Heartbeat(instance=instance, role="conformance", version="0.1.0", features=features)
+        call = c.Heartbeat(instance=instance, role="conformance", version=RELEASE, features=features)
         return (await self.store.ask(call)).features
+
+    @contextmanager
+    def earlier_rules(self, number: int) -> Iterator[None]:
+        """Let `start` give its executions these replay rules within the block, as an earlier release did."""
+        self._earlier_rules = number
+        try:
+            yield
+        finally:
+            self._earlier_rules = None
 
     @asynccontextmanager
     async def gate_off(self, name: str) -> AsyncIterator[None]:
@@ -178,7 +189,12 @@ class Harness:
 
     async def start(self, **members: Any) -> Execution:
         """Start an execution on this case's queue. It is pending."""
-        return self.wrap_started(await self.store.ask(self.start_call(**members)))
+        execution = self.wrap_started(await self.store.ask(self.start_call(**members)))
+        if self._earlier_rules is not None:
+            if not isinstance(self.hook, DamageHook):
+                raise NotReachable("needs a test hook that can overwrite a head")
+            await self.hook.overwrite(execution.ref, {"replay": self._earlier_rules}, {})
+        return execution
 
     async def start_unfenced(self, **members: Any) -> Execution:
         """Start a pending execution in unfenced mode, in which writes need no credential."""

@@ -2,15 +2,14 @@
 
 from __future__ import annotations
 
-from loom.errors import FleetBehind, Invalid, NotFound
+from loom.errors import Invalid
 from loom.ids import ExecutionId, Namespace
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_11
 from loom.kernel.model.heads import Status
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import LEASE_MS, WORKFLOW, Harness, mint, mint_grant_secret
-from loom_conformance.reruns import make_rerun, rerun_call, start_failed
+from loom_conformance.reruns import make_rerun, start_failed
 from loom_conformance.waits import child
 
 SUITE = Suite("ids")
@@ -50,37 +49,17 @@ def _list_starts(harness: Harness) -> list[c.Start | c.Send | c.Claim]:
 
 
 @SUITE.case
-async def an_id_with_a_colon_needs_its_feature_gate(harness: Harness) -> None:
-    """I56: an older event store rejects every call for it. The refused call leaves nothing, and works later."""
-    starts = _list_starts(harness)
-    fork = rerun_call(await start_failed(harness), new_id=_mint_id(harness))
-    ids = [*(call.execution_id for call in starts), ExecutionId(fork.new_id or "")]
-    reads = [c.ReadHead(namespace=harness.namespace, execution_id=id) for id in ids]
-    calls: list[c.Call[object]] = [*starts, fork]
-
-    async with harness.gate_off(REPLAY_11):
-        for call, read in zip(calls, reads, strict=True):
-            await check_refused(FleetBehind, harness.store.ask(call))
-            await check_refused(NotFound, harness.store.ask(read))
-
-    for call, read in zip(calls, reads, strict=True):
-        await harness.store.ask(call)
-        check_equal((await harness.store.ask(read)).execution_id, read.execution_id)
-
-
-@SUITE.case
 async def derived_ids_keep_the_colon(harness: Harness) -> None:
-    """Children, next links and reruns go on under such an id, also if the gate was turned off again."""
+    """Children, next links and reruns go on under such an id."""
     id = _mint_id(harness)
     parent = await harness.start_owned(execution_id=id)
     failed = await start_failed(harness, execution_id=_mint_id(harness))
     ended = await harness.start_ended(execution_id=_mint_id(harness))
 
-    async with harness.gate_off(REPLAY_11):
-        children = [await parent.start_child("exact", code_version="0"), await parent.start_child("by name")]
-        following = await parent.continue_as_new()
-        rerun = await make_rerun(failed)
-        again = await harness.start(execution_id=ended.ref.execution_id, if_exists="again")
+    children = [await parent.start_child("exact", code_version="0"), await parent.start_child("by name")]
+    following = await parent.continue_as_new()
+    rerun = await make_rerun(failed)
+    again = await harness.start(execution_id=ended.ref.execution_id, if_exists="again")
 
     for each in children:
         check(each.ref.execution_id.startswith(f"{id}~c"), f"{each.ref.execution_id} isn't derived from {id}")

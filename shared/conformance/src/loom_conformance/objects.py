@@ -7,7 +7,6 @@ import secrets
 from loom.errors import Invalid, NotFound, TooLarge
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.large_values import Reference
 from loom.kernel.model.objects import LABEL, OBJECT_BYTES, ObjectName, Pointer
 from loom.kernel.model.raw_json import RawJson
@@ -42,14 +41,12 @@ async def _list_unused(harness: Harness, *own: ObjectName) -> set[ObjectName]:
 
 @SUITE.case
 async def a_reference_has_the_size_of_its_object(harness: Harness) -> None:
-    """I63: a pointer must be well formed, and waits for the gate, because older stores would purge it."""
+    """I63: a pointer must be well formed."""
     payload, name = await store_pointer(harness)
 
     check_equal(payload, Reference(digest=name.digest, size=SIZE).payload)
     await check_refused(Invalid, store_value(harness, LABEL + b" ../elsewhere"))
     await check_refused(TooLarge, store_pointer(harness, size=OBJECT_BYTES + 1))
-    async with harness.gate_off(REPLAY_7):
-        await check_refused(TooLarge, store_pointer(harness))
 
 
 @SUITE.case
@@ -99,9 +96,9 @@ async def an_archived_object_is_never_listed(harness: Harness) -> None:
 
 
 @SUITE.case
-async def an_object_keeps_older_workers_away_from_its_log(harness: Harness) -> None:
-    """I56: they would fail at its pointer. The log keeps its rules, and other large values change nothing."""
-    async with harness.gate_off(REPLAY_7):
+async def an_object_raises_the_replay_number_of_an_old_log(harness: Harness) -> None:
+    """The log keeps its rules, and other large values change nothing."""
+    with harness.earlier_rules(4):
         execution = await harness.start_owned()
     before = await execution.head()
     (small, _), (large, _) = await store_value(harness, b"1"), await store_pointer(harness)

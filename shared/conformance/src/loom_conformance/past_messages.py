@@ -7,7 +7,6 @@ from typing import Any
 from loom.errors import KeyReused, NotFound
 from loom.ids import ANY
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_9
 from loom.kernel.model.raw_json import RawJson
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
@@ -81,18 +80,6 @@ async def a_payload_is_deleted_with_its_link(harness: Harness) -> None:
     await forget_unused_values(harness)
     await check_refused(NotFound, read_value(harness, of_payload))
     await read_value(harness, of_reply)
-
-
-@SUITE.case
-async def without_the_gate_the_next_link_gets_the_whole_message(harness: Harness) -> None:
-    """I56: older stores only search the inbox. Such a message still counts when the gate is on."""
-    async with harness.gate_off(REPLAY_9):
-        ended, run = await _continue_after_reply(harness)
-    await check_refused(NotFound, _read_reply(ended))
-
-    third = await run.continue_as_new()
-
-    check_equal((await third.send(message_id=ID), await _read_reply(third), await third.inbox()), (FIRST, "7", []))
 
 
 @SUITE.case

@@ -4,18 +4,15 @@ from __future__ import annotations
 
 from typing import Any
 
-from loom.errors import FleetBehind, IllegalTransition, Invalid, NotFound, NotYet, Stale
+from loom.errors import IllegalTransition, Invalid, NotFound, NotYet, Stale
 from loom.ids import Namespace
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_11
 from loom.kernel.model.parks import PAUSE, make_pause_wait
 from loom.kernel.model.raw_json import RawJson
-from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.store.pauses import AHEAD_MS, WAKE_MS
 from loom.stores.event_store import iterate_pages
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
-from loom_conformance.flow import poll
 from loom_conformance.harness import Execution, Harness, event, mint
 from loom_conformance.subject import NotReachable
 from loom_conformance.waits import timer
@@ -111,20 +108,11 @@ async def a_pause_with_a_duration_ends_by_itself(harness: Harness) -> None:
 
 @SUITE.case
 async def a_pause_is_refused_if_it_would_hold_nothing(harness: Harness) -> None:
-    """It needs its gate, an execution that exists, and workers that know pauses unless it is forced."""
+    """It needs an execution that exists, or the name of a workflow without a version."""
     _use_own_namespace(harness)
     await check_refused(NotFound, _pause(harness, scope="execution", name="unknown"))
     await check_refused(Invalid, _pause(harness, scope="workflow", name="order@2"))
     await check_refused(Invalid, _lift(harness, rate=0))
-    async with harness.gate_off(REPLAY_11):
-        await check_refused(FleetBehind, _pause(harness, force=True))
-
-    await poll(harness, replay=ReplayFor.PAUSES - 1)
-    await check_refused(FleetBehind, _pause(harness))
-    await _pause(harness, force=True)
-
-    needs = await harness.store.ask(c.ListNamespaceNeeds(namespace=harness.namespace))
-    check_equal([need.code for need in needs.items], ["pause", "pause-ignored"], "the needs")
 
 
 @SUITE.case
@@ -350,24 +338,21 @@ async def a_hold_lasts_as_long_as_its_chain(harness: Harness) -> None:
 
 @SUITE.case
 async def a_verdict_ends_the_wait_of_a_step(harness: Harness) -> None:
-    """It keeps older workers away, which would repeat a step that has its result."""
+    """The step may wait for a retry or for a pause."""
     _use_own_namespace(harness)
     pause = await _pause(harness)
     result = {"step": STEP, "verdict": "completed", "result": RawJson("17")}
-    async with harness.gate_off(REPLAY_11):
-        verdicts: list[tuple[Execution, dict[str, Any]]] = [
-            (await _start_retrying(harness), {"step": STEP, "verdict": "repeat"}),
-            (await _start_retrying(harness), {"step": "ship", "verdict": "repeat"}),
-            (await _start_retrying(harness), result),
-        ]
-        await check_refused(FleetBehind, verdicts[-1][0].resume(None, **result))
+    verdicts: list[tuple[Execution, dict[str, Any]]] = [
+        (await _start_retrying(harness), {"step": STEP, "verdict": "repeat"}),
+        (await _start_retrying(harness), {"step": "ship", "verdict": "repeat"}),
+        (await _start_retrying(harness), result),
+    ]
     verdicts.append((await _start_held(harness, pause), result))
 
     for execution, verdict in verdicts:
         await execution.resume(None, **verdict)
 
         check_equal((await execution.log())[-1].payload.parse()["verdict"], verdict["verdict"], "the verdict")
-        check((await execution.head()).replay >= ReplayFor.PAUSES, "the replay number keeps older workers away")
 
 
 @SUITE.case

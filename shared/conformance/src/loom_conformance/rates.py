@@ -6,12 +6,10 @@ import asyncio
 from itertools import pairwise
 from typing import Any
 
-from loom.errors import FleetBehind, Invalid
+from loom.errors import Invalid
 from loom.ids import Instant
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_6, REPLAY_7
 from loom.kernel.store.rates import make_wait
-from loom_conformance.auditing import check_repaired, damage
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
@@ -278,15 +276,6 @@ async def a_hold_stops_all_steps_of_its_key(harness: Harness) -> None:
 
 
 @SUITE.case
-async def a_cost_and_a_hold_need_their_feature_gate(harness: Harness) -> None:
-    """I56: an older event store would forget the cost."""
-    async with harness.gate_off(REPLAY_7):
-        waitlist = await _open_waitlist(harness)
-        await check_refused(FleetBehind, waitlist.ask(**_cost(2)))
-        await check_refused(FleetBehind, waitlist.ask(hold_ms=1))
-
-
-@SUITE.case
 async def a_higher_rate_applies_at_once(harness: Harness) -> None:
     """Between two permits, the shorter of their intervals counts."""
     waitlist = await _open_waitlist(harness)
@@ -335,42 +324,6 @@ async def an_interval_must_be_positive_and_finite(harness: Harness) -> None:
     for interval_us in (0, 2**62):
         await check_refused(Invalid, waitlist.ask(interval_us=interval_us))
     await check_refused(Invalid, waitlist.ask(extra_us=2**62))
-
-
-@SUITE.case
-async def a_delay_keeps_older_workers_away(harness: Harness) -> None:
-    """I56: they couldn't replay the park that follows. The log keeps its rules."""
-    async with harness.gate_off(REPLAY_7):
-        execution = await harness.start_owned(queue=(queue := mint("queue")))
-    rules = (await execution.head()).replay_rules
-    await execution.append(DELAYED)
-    await execution.release()
-
-    check_equal((await execution.head()).replay_rules, rules)
-    check_equal([await _poll(execution, queue, replay) for replay in (5, 6)], [0, 1])
-
-
-@SUITE.case
-async def a_repair_restores_the_replay_number_of_a_delay(harness: Harness) -> None:
-    """I56: also if later events need a lower one."""
-    async with harness.gate_off(REPLAY_7):
-        execution = await harness.start_owned()
-    await execution.append(DELAYED, event("EXECUTION_PATCHED", {"name": "fix"}))
-    await execution.release()
-    await damage(execution, replay=5)
-
-    await check_repaired(execution, "head-behind")
-    check_equal((await execution.head()).replay, 6)
-
-
-@SUITE.case
-async def a_rate_needs_its_feature_gate(harness: Harness) -> None:
-    """I56: an older event store would take the event for the answer to a park."""
-    async with harness.gate_off(REPLAY_7):
-        waitlist = await _open_waitlist(harness)
-    async with harness.gate_off(REPLAY_6):
-        await check_refused(FleetBehind, waitlist.ask())
-        await check_refused(FleetBehind, waitlist.owner.append(DELAYED))
 
 
 @SUITE.case

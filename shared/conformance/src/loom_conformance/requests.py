@@ -9,7 +9,6 @@ from typing import Any
 from loom.errors import IllegalTransition, NotFound, Stale
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_7, REPLAY_9
 from loom.kernel.model.raw_json import RawJson
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
@@ -138,15 +137,13 @@ async def the_end_leaves_requests_unanswered(harness: Harness) -> None:
 @SUITE.case
 async def only_the_run_that_received_a_request_replies(harness: Harness) -> None:
     """I66: the next run can't reply to it, even if it has consumed another message at the same sequence."""
-    async with harness.gate_off(REPLAY_9):
-        with_whole_row = await (await _start_receiving(harness)).continue_as_new()
-    for execution in (with_whole_row, await (await _start_receiving(harness)).continue_as_new()):
-        await execution.claim()
-        await execution.send("add", message_id="next")
-        await execution.append(NewEvent(kind="MESSAGE_CONSUMED", message_id="next"))
+    execution = await (await _start_receiving(harness)).continue_as_new()
+    await execution.claim()
+    await execution.send("add", message_id="next")
+    await execution.append(NewEvent(kind="MESSAGE_CONSUMED", message_id="next"))
 
-        await check_refused(IllegalTransition, execution.append(replied()))
-        check_equal((await _read(execution)).status, "unanswered")
+    await check_refused(IllegalTransition, execution.append(replied()))
+    check_equal((await _read(execution)).status, "unanswered")
 
 
 @SUITE.case
@@ -219,9 +216,9 @@ async def a_withdrawal_and_a_consumption_exclude_each_other(harness: Harness) ->
 
 
 @SUITE.case
-async def a_reply_keeps_older_workers_away(harness: Harness) -> None:
-    """I56: the first reply raises the replay number, and the log keeps its rules."""
-    async with harness.gate_off(REPLAY_7):
+async def a_reply_raises_the_replay_number_of_an_old_log(harness: Harness) -> None:
+    """The log keeps its rules."""
+    with harness.earlier_rules(4):
         execution = await _start_receiving(harness)
     before = await execution.head()
 

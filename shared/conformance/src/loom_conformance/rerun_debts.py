@@ -5,12 +5,11 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import FleetBehind, IllegalTransition, Invalid, LoomError
+from loom.errors import IllegalTransition, Invalid, LoomError
 from loom.ids import Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.debts import OPEN, DebtCounts, DebtState, add_changes, fold_debts, make_change
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_8, REPLAY_9
 from loom.kernel.model.payloads import DebtChange
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused, run_concurrently
@@ -254,7 +253,7 @@ async def an_undo_run_needs_a_debt_that_it_can_pay(harness: Harness) -> None:
     """Neither a run in progress nor one under older rules has such a debt."""
     running = await harness.start_owned()
     await running.append(*_pay())
-    async with harness.gate_off(REPLAY_8):
+    with harness.earlier_rules(7):
         older = await _start_with(harness, *_pay())
 
     for run in (running, older, await start_failed(harness), await _start_with(harness, *_pay("book", "doubt"))):
@@ -320,5 +319,3 @@ async def an_undo_run_only_takes_kept_payments_and_old_doubts_that_are_named(har
     other = await _start_with(harness, *events)
     await check_refused(Invalid, make_rerun(other, undo=True, steps=("ship",)))
     await check_refused(Invalid, make_rerun(other, steps=("pay",)))
-    async with harness.gate_off(REPLAY_9):
-        await check_refused(FleetBehind, make_rerun(other, undo=True, steps=("pay",)))

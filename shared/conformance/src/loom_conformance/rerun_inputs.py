@@ -7,7 +7,6 @@ from typing import Any
 from loom.errors import AlreadyDecided, IllegalTransition
 from loom.kernel import calls as c
 from loom.kernel.model.approvals import DECISION
-from loom.kernel.model.gates import REPLAY_7
 from loom_conformance.approvals import KEY, decide_call, requested, timed_out
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
@@ -91,21 +90,6 @@ async def a_fork_has_its_own_approvals(harness: Harness) -> None:
 
         await check_refused(AlreadyDecided, harness.store.ask(decide_call(old, key=key)))
         check_equal((await _list_open(fork), await _read_outdated(fork)), wanted)
-
-
-@SUITE.case
-async def a_rerun_for_older_workers_asks_under_the_old_key(harness: Harness) -> None:
-    """I56: they know no other. The old decision still doesn't reach the new run."""
-    async with harness.gate_off(REPLAY_7):
-        new = await make_rerun(await _start_decided(harness), start_at="3")
-        check_equal((await _list_open(new), await new.inbox()), ([KEY], []))
-        await new.fail()
-        last = await make_rerun(new, start_at="2")
-    await last.claim()
-
-    await last.append(requested())
-
-    await check_refused(IllegalTransition, last.append(requested()))
 
 
 @SUITE.case

@@ -8,7 +8,6 @@ from typing import Any
 
 from loom.errors import (
     AlreadyExists,
-    FleetBehind,
     Gone,
     IllegalTransition,
     Invalid,
@@ -18,13 +17,12 @@ from loom.errors import (
 )
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_5, REPLAY_7
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson
 from loom_conformance.auditing import damage, repair
 from loom_conformance.case import Suite
 from loom_conformance.checks import attempt, check, check_equal, check_refused, run_concurrently
-from loom_conformance.harness import WORKFLOW, Execution, Harness, event, mint, mint_grant_secret
+from loom_conformance.harness import Execution, Harness, event, mint
 from loom_conformance.waits import child, message, operator
 
 SUITE = Suite("reruns")
@@ -349,34 +347,3 @@ async def a_replaced_run_leaves_the_list_and_can_be_deleted(harness: Harness) ->
         await harness.store.ask(c.Purge())
     read = await attempt(harness.store.ask(c.ReadValue(namespace=harness.namespace, digest=digest)))
     check(not isinstance(read, LoomError), "the value is kept")
-
-
-@SUITE.case
-async def older_workers_do_not_claim_a_rerun(harness: Harness) -> None:
-    """I56: the log keeps its replay rules."""
-    async with harness.gate_off(REPLAY_7):
-        old = await start_failed(harness)
-    rules = (await old.head()).replay_rules
-    new = await make_rerun(old)
-
-    for replay, wanted in ((6, []), (7, [(new.ref, rules)])):
-        poll = c.ClaimRunnable(
-            namespace=harness.namespace,
-            queue=harness.queue,
-            workflows=(f"{WORKFLOW}@0",),
-            grant_secret=mint_grant_secret(),
-            owner="worker",
-            max=1,
-            ttl_ms=60_000,
-            replay=replay,
-        )
-        claims = await harness.store.ask(poll)
-        check_equal([(item.head.ref, item.head.replay_rules) for item in claims.items], wanted)
-
-
-@SUITE.case
-async def a_rerun_needs_its_feature_gate(harness: Harness) -> None:
-    """I56: an older event store would take its event for the answer to a park."""
-    old = await start_failed(harness)
-    async with harness.gate_off(REPLAY_5):
-        await check_refused(FleetBehind, harness.store.ask(rerun_call(old)))

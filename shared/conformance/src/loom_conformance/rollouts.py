@@ -5,10 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import FleetBehind, IllegalTransition, Invalid, Stale, UnknownWorkflow
+from loom.errors import IllegalTransition, Invalid, Stale, UnknownWorkflow
 from loom.ids import ANY
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_9, REPLAY_10
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.store.digests import is_in_share
@@ -174,7 +173,7 @@ async def a_late_rollback_withdraws_the_version_that_appeared_last(harness: Harn
 async def a_version_without_workers_needs_force(harness: Harness) -> None:
     """A worker that lacks the replay rules of new executions doesn't count. A share may always shrink."""
     await _poll(harness, "1")
-    await _poll(harness, "2", replay=8)
+    await _poll(harness, "2", replay=REPLAY - 1)
     await choose(harness, "1", force=False)
 
     for version, percent in (("2", 100), ("3", 100), ("3", 1)):
@@ -182,16 +181,6 @@ async def a_version_without_workers_needs_force(harness: Harness) -> None:
 
     await choose(harness, "3", 50)
     check_equal((await choose(harness, "3", 5, force=False)).percent, 5)
-
-
-@SUITE.case
-async def a_choice_needs_its_feature_gate(harness: Harness) -> None:
-    """I56: an older event store would ignore the choice."""
-    await _poll(harness, "1", "2")
-    async with harness.gate_off(REPLAY_9):
-        await check_refused(FleetBehind, choose(harness, "1"))
-        await check_refused(FleetBehind, _roll_back(harness))
-        check_equal(await _start_by_name(harness), "2")
 
 
 @SUITE.case
@@ -355,8 +344,8 @@ async def a_marked_start_follows_a_choice(harness: Harness) -> None:
 
 
 @SUITE.case
-async def a_marked_start_needs_a_choice_equal_schemas_and_its_gate(harness: Harness) -> None:
-    """I56: otherwise the start keeps its version, doesn't move, and is reported as pinned."""
+async def a_marked_start_needs_a_choice_and_equal_schemas(harness: Harness) -> None:
+    """Otherwise the start keeps its version, doesn't move, and is reported as pinned."""
 
     async def check_pinned(words: str) -> None:
         check_equal(await _follow(await harness.start(**_FOLLOWING), force=True), ("2", "pinned"))
@@ -373,8 +362,6 @@ async def a_marked_start_needs_a_choice_equal_schemas_and_its_gate(harness: Harn
     await _publish(harness, "1", result="integer")
     await check_pinned("another result")
     await _publish(harness, "1")
-    async with harness.gate_off(REPLAY_10):
-        await check_pinned(REPLAY_10)
     check_equal((await harness.store.ask(c.ReadRollout(**address_rollout(harness)))).pinned, ())
 
 

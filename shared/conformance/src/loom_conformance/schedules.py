@@ -8,10 +8,9 @@ from contextlib import asynccontextmanager
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import FleetBehind, IllegalTransition, Invalid, NotFound, NotYet, TooLarge
+from loom.errors import IllegalTransition, Invalid, NotFound, NotYet, TooLarge
 from loom.ids import ChainRef, ExecutionId, Instant
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_7, REPLAY_11
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.schedules.firing_plans import plan_firing
 from loom.kernel.schedules.rows import firing_id, trouble_at
@@ -614,14 +613,10 @@ async def a_time_that_is_past_its_limit_is_missed(harness: Harness) -> None:
 
 
 @SUITE.case
-async def a_limit_and_a_zone_wait_for_their_gate(harness: Harness) -> None:
-    """An older store would erase the limit, and an older worker ignore it and the zone."""
+async def a_start_records_its_zone(harness: Harness) -> None:
+    """A replay must not depend on the worker's tzdata. A limit of no time would drop every start."""
     async with open_minutely(harness, every_ms=None, cron="* * * * *", zone="Europe/Berlin", overlap="allow") as it:
         await check_refused(Invalid, it.set(start_within_ms=0))
-        async with harness.gate_off(REPLAY_7):
-            await check_refused(FleetBehind, it.set(start_within_ms=MINUTE_MS))
-            await it.fire()
-            check("zone" not in (await (await it.last()).log())[0].payload.parse()["schedule"], "there is no zone")
 
         await it.fire()
 
@@ -780,17 +775,13 @@ async def the_store_keeps_the_end_against_an_older_timers_service(harness: Harne
 
 
 @SUITE.case
-async def bounds_need_their_order_and_their_gate(harness: Harness) -> None:
-    """An older store would erase them. Stored ones still apply if the gate is turned off, and can be removed."""
+async def bounds_need_their_order_and_can_be_removed(harness: Harness) -> None:
+    """A schedule that has ended is then active again."""
     async with open_minutely(harness) as it:
         first = (await it.show()).upcoming[0]
         await check_refused(Invalid, it.set_bounds(first, first - 1))
         await check_refused(Invalid, it.set_bounds(2**62, None))
         await it.set_bounds(first, first)
 
-        async with harness.gate_off(REPLAY_11):
-            await check_refused(FleetBehind, it.set_bounds(first, None))
-            check_equal((await it.fire(5), (await it.show()).status), ("started", "ended"))
-            check_equal((await it.set_bounds(None, None)).status, "active")
-            await harness.store.ask(c.DeleteSchedule(**it.at))
-            await check_refused(FleetBehind, it.declare(1, end_at=0))
+        check_equal((await it.fire(5), (await it.show()).status), ("started", "ended"))
+        check_equal((await it.set_bounds(None, None)).status, "active")

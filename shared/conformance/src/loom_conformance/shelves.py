@@ -9,9 +9,8 @@ import hashlib
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import AlreadyExists, FleetBehind, IllegalTransition, Invalid
+from loom.errors import AlreadyExists, IllegalTransition, Invalid
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.parks import Operator, OperatorWait
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import REPLAY
@@ -27,7 +26,6 @@ from loom_conformance.reruns import (
     failed,
     make_rerun,
     read_preview,
-    rerun_call,
     start_failed,
     started,
 )
@@ -93,15 +91,6 @@ async def an_explicit_place_keeps_only_what_is_named(harness: Harness) -> None:
     runs = [await make_rerun(await start_failed(harness), start_at="ship", **members) for members in wishes]
 
     check_equal([list(await _read_cache(run)) for run in runs], [[], ["0/refund/0"], ["0/refund/0"]])
-
-
-@SUITE.case
-async def a_shelf_needs_its_feature_gate(harness: Harness) -> None:
-    """I56: an older worker would repeat the refund."""
-    async with harness.gate_off(REPLAY_7):
-        old = await start_failed(harness)
-        await check_refused(FleetBehind, harness.store.ask(rerun_call(old)))
-        check_equal((await (await make_rerun(old, repeat_names=("refund",))).head()).replay, 5)
 
 
 @SUITE.case

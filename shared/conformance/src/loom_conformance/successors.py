@@ -9,7 +9,6 @@ from loom.errors import (
     AlreadyExists,
     Deleted,
     ExecutionPinned,
-    FleetBehind,
     IllegalTransition,
     InboxFull,
     Invalid,
@@ -21,7 +20,6 @@ from loom.errors import (
 from loom.ids import ANY, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Status
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.replay_rules import REPLAY
@@ -288,16 +286,6 @@ async def relatives_follow_the_run_that_loses_the_id(harness: Harness) -> None:
     check_equal((edge.child, edge.status, edge.outcome), (old.ended_link.ref, "completed", "7"))
     check_equal(((await old.ended_link.edges())["kid"].parent, await old.edges()), (old.ended_link.ref, {}))
     await _check_sound(parent, old.ended_link)
-
-
-@SUITE.case
-async def successors_wait_for_their_gate(harness: Harness) -> None:
-    """I56: an older event store would end a run without starting the next."""
-    run = await harness.start_owned()
-
-    async with harness.gate_off(REPLAY_7), harness.check_unchanged(run):
-        for call in (_start_call(run), _start_call(run, "replace"), _send_call(run, "a")):
-            await check_refused(FleetBehind, harness.store.ask(call))
 
 
 @SUITE.case

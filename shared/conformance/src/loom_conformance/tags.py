@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from loom.errors import FleetBehind, Invalid, KeyReused, TooLarge, UnchangedMismatch
+from loom.errors import Invalid, KeyReused, TooLarge, UnchangedMismatch
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.heads import Status
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
@@ -95,16 +94,6 @@ async def a_start_has_the_limits_of_a_meta(harness: Harness) -> None:
     await harness.start(tags=tuple(map(str, range(most))))
     await check_refused(TooLarge, harness.start(tags=tuple(map(str, range(most + 1)))))
     await check_refused(Invalid, harness.start(tags=("",)))
-
-
-@SUITE.case
-async def tags_and_statuses_need_their_feature_gate(harness: Harness) -> None:
-    """I56: an older worker would erase the tags, and an older event store rejects both members."""
-    parent = await harness.start_owned()
-    async with harness.gate_off(REPLAY_7):
-        await check_refused(FleetBehind, harness.start(tags=("a",)))
-        await check_refused(FleetBehind, parent.start_child("a", code_version="0", tags=("a",)))
-        await check_refused(FleetBehind, parent.cancel(statuses=("running",)))
 
 
 @SUITE.case

@@ -5,10 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import FleetBehind, IllegalTransition, Invalid, UnchangedMismatch
+from loom.errors import IllegalTransition, Invalid, UnchangedMismatch
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_9, REPLAY_10
 from loom.kernel.model.tallies import FAILED_ITEMS, read_tally
 from loom_conformance.case import Suite
 from loom_conformance.checks import check_equal, check_refused
@@ -56,14 +55,11 @@ async def a_tally_travels_with_the_result(harness: Harness) -> None:
 
 
 @SUITE.case
-async def a_tally_needs_its_form_and_its_gate(harness: Harness) -> None:
-    """Older stores would erase it."""
+async def a_tally_needs_its_form(harness: Harness) -> None:
+    """Lists and pages would otherwise fail at its head."""
     execution = await harness.start_owned()
     for wrong in (None, [1, 2], [-1, 0, 0, 0, []], ["1", 0, 0, 1, []]):
         await check_refused(Invalid, execution.append(counted(wrong)))
-    async with harness.gate_off(REPLAY_9):
-        old = await harness.start_owned()
-    await check_refused(IllegalTransition, old.append(counted()))
 
 
 @SUITE.case
@@ -114,8 +110,6 @@ async def dismissed_items_need_nobody_and_leave_the_debts(harness: Harness) -> N
     await batch.end("EXECUTION_COMPLETED")
     first, second = (await harness.store.ask(listing)).items
     await harness.store.ask(replace(of_debts, step=first.step))
-    async with harness.gate_off(REPLAY_10):
-        await check_refused(FleetBehind, harness.store.ask(of_items))
     await check_refused(Invalid, harness.store.ask(replace(of_items, step="charge")))
     await check_refused(UnchangedMismatch, harness.store.ask(replace(of_items, count=1)))
     check_equal(await _list_needy(harness, batch), [True])

@@ -5,9 +5,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
-from loom.errors import FleetBehind, Invalid, NotYet
+from loom.errors import Invalid, NotYet
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_10
 from loom.kernel.model.hints import NotifyResume
 from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.case import Suite
@@ -152,10 +151,7 @@ async def why_names_the_total_and_its_holders(harness: Harness) -> None:
 
 
 @SUITE.case
-async def a_total_needs_its_gate_and_no_group(harness: Harness) -> None:
-    """I56: an older event store would grant a claim by id beyond the total."""
+async def a_total_is_for_no_single_group(harness: Harness) -> None:
+    """It also can't be negative."""
     await check_refused(Invalid, _limit(harness, "a", total=1))
     await check_refused(Invalid, _limit(harness, total=-1))
-    async with harness.gate_off(REPLAY_10):
-        await check_refused(FleetBehind, _limit(harness, total=1))
-        await check_refused(FleetBehind, _declare(harness, 1))

@@ -7,9 +7,7 @@ from dataclasses import replace
 from loom.errors import Invalid, NotFound, TooLarge
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import REPLAY_4
 from loom.kernel.model.raw_json import NULL, RawJson, encode
-from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.harness import WORKFLOW, Execution, Harness, mint
@@ -194,22 +192,6 @@ async def types_keep_the_large_value_that_they_refer_to(harness: Harness) -> Non
 
     for _, digest in stored:
         await read_value(harness, digest)
-
-
-@SUITE.case
-async def types_are_kept_while_their_gate_is_off(harness: Harness) -> None:
-    """I56: the next link may begin after it is turned on, and then needs those of the messages that it inherits."""
-    async with harness.gate_off(REPLAY_4):
-        first = await harness.start_owned(types=TYPES)
-        await first.send(message_id="m", types=OTHER)
-        check_equal(((await first.head()).replay, await _list_types(first)), (3, [TYPES]))
-
-    following = await first.continue_as_new()
-    await following.claim()
-    await following.append(NewEvent(kind="MESSAGE_CONSUMED", message_id="m"))
-
-    check_equal(((await following.head()).replay, await _list_types(following)), (REPLAY, [None, OTHER]))
-    check_equal((await (await harness.start()).head()).replay, REPLAY)
 
 
 @SUITE.case

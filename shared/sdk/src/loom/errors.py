@@ -24,10 +24,6 @@ from collections.abc import Iterator
 from datetime import datetime, timedelta
 from typing import Any, ClassVar, Self
 
-NO_ROUTE = "there is no such resource: see /docs"
-PREFIXED_ROUTE = "the path has a prefix before Loom's own: let the proxy remove it, or correct the URL"
-"""The details of NotFound for an unknown path. If they change, older commands take it for an unknown execution."""
-
 
 class LoomError(Exception):
     """An error response of a store or a service.
@@ -144,9 +140,9 @@ class UnchangedMismatch(Refused):
 
 
 class FleetBehind(Refused):
-    """A running service does not support the feature gate that was to be turned on."""
+    """A process is too old or too new: for this server, or for the feature gate that was to be turned on."""
 
-    code, status, title = "fleet-behind", 409, "A running service doesn't support this feature gate"
+    code, status, title = "fleet-behind", 409, "A process needs an upgrade"
 
 
 class AlreadyDecided(Refused):

@@ -1,5 +1,2 @@
--- Turn on every feature gate of this version. An empty database has no older nodes that couldn't read the new data.
-UPDATE event_store.store SET kept_off = '{}', features = ARRAY[
-    'flow-control', 'redrives', 'replay-10', 'replay-11', 'replay-12', 'replay-2', 'replay-3', 'replay-4', 'replay-5',
-    'replay-6', 'replay-7', 'replay-8', 'replay-9', 'schedules', 'shards', 'workflow-policies'
-];
+-- Turn on the feature gates of this release. An empty database has no older process that they would have to wait for.
+UPDATE event_store.store SET features = features || '{replay-13}';

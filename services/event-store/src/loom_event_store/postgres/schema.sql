@@ -66,7 +66,7 @@ CREATE TABLE event_store.heads (
     budgets             text, -- JSON; null if none applies
     debts               text, -- JSON; null if none is open
     debt_list           text, -- `Head.debt_list`; only the kernel changes what it follows from
-    skips_unawaited     boolean, -- true if the run has begun without the gate `unawaited-steps`, else null
+    skips_unawaited     boolean, -- true if the run cancels the steps that its function has never awaited, else null
     heir                bigint, -- the fork that serves as this run's rerun
     debt_kinds          text COLLATE "C", -- a digest of the listed debts' steps and errors; null if unknown
     item_tally          text, -- the counts of its items, as a JSON array that begins with the failed ones
@@ -740,10 +740,10 @@ CREATE TABLE event_store.rates (
     key         text COLLATE "C" NOT NULL,
     last_us     bigint NOT NULL,
     interval_us bigint NOT NULL,
-    booked_us   bigint NOT NULL, -- the end of all lines, for older services
+    booked_us   bigint, -- unused; dropping it would interrupt the statements of 0.10.0
     written_at  bigint NOT NULL,
     expires_at  bigint NOT NULL,
-    ends_us     text, -- a JSON object with the end of each rank's line; null if an older service has written the row
+    ends_us     text, -- a JSON object with the end of each rank's line
     extra_us    bigint, -- by which the cost of the last permit lengthens its interval; null counts as 0
     PRIMARY KEY (namespace, rate, key)
 );

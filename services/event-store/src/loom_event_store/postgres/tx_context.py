@@ -9,6 +9,7 @@ from typing import Any
 
 from loom import acting
 from loom.ids import Incarnation, Instant
+from loom.kernel.model.gates import replay_of
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.change import TxContext
 from loom.tracing import current, current_length
@@ -86,6 +87,7 @@ class ContextSource:
             now=self.now,
             epoch=self.epoch,
             features=self.features,
+            replay_rules=replay_of(self.features),
             limits=self._limits,
             new_incarnation=new_incarnation,
             new_head=new_head,

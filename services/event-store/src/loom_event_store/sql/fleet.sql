@@ -6,9 +6,18 @@ SELECT * FROM own.leader_leases WHERE name = :name;
 -- name: fleet
 SELECT * FROM own.nodes;
 
+-- name: live_nodes (postgres)
+-- works on the schema of every release
+SELECT instance, version FROM own.nodes
+ WHERE abs(seen_at - extract(epoch FROM clock_timestamp()) * 1000) < :live_ms ORDER BY instance;
+
+-- name: earlier_gates (postgres)
+-- works on the schema of every release, also on one without `kept_off`
+SELECT features, to_jsonb(store) -> 'kept_off' @> '"unawaited-steps"' AS skips_unawaited FROM own.store;
+
 -- name: clock (postgres)
 -- the store's clock, its epoch, and the feature gates that are on. Tests move `now`, but not `server_now`
-SELECT own.instant() AS now, own.epoch() AS epoch, own.gates_on(features, kept_off) AS features,
+SELECT own.instant() AS now, own.epoch() AS epoch, features,
        CAST(extract(epoch FROM clock_timestamp()) * 1000 AS bigint) AS server_now
   FROM own.store;
 
@@ -19,7 +28,7 @@ SELECT epoch, features FROM store;
 SELECT own.instant();
 
 -- name: store (postgres)
-SELECT own.epoch() AS epoch, own.gates_on(features, kept_off) AS features, kept_off,
+SELECT own.epoch() AS epoch, features, kept_off,
        (SELECT max(number) FROM loom.migrations WHERE schema = 'event_store') AS schema_version,
        'postgres' AS database
   FROM own.store;

@@ -21,12 +21,11 @@ SELECT * FROM heads INDEXED BY heads_held WHERE status = 'parked' AND instr(wait
  ORDER BY namespace DESC, wake_at DESC, head DESC LIMIT :limit;
 
 -- name: write_rate (sqlite)
-INSERT INTO rates (namespace, rate, key, last_us, interval_us, extra_us, booked_us, ends_us, written_at, expires_at)
-VALUES (:namespace, :rate, :key, :last_us, :interval_us, :extra_us, :booked_us, :ends_us, :written_at, :expires_at)
+INSERT INTO rates (namespace, rate, key, last_us, interval_us, extra_us, ends_us, written_at, expires_at)
+VALUES (:namespace, :rate, :key, :last_us, :interval_us, :extra_us, :ends_us, :written_at, :expires_at)
 ON CONFLICT (namespace, rate, key) DO UPDATE SET
     last_us = excluded.last_us, interval_us = excluded.interval_us, extra_us = excluded.extra_us,
-    booked_us = excluded.booked_us, ends_us = excluded.ends_us, written_at = excluded.written_at,
-    expires_at = excluded.expires_at;
+    ends_us = excluded.ends_us, written_at = excluded.written_at, expires_at = excluded.expires_at;
 
 -- name: forget_rates (sqlite)
 DELETE FROM rates WHERE rowid IN (SELECT rowid FROM rates WHERE expires_at < :before ORDER BY expires_at LIMIT :limit);

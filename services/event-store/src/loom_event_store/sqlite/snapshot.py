@@ -15,6 +15,7 @@ from loom.kernel import calls as c
 from loom.kernel.audit.rows import Wanted
 from loom.kernel.model.callers import Identity
 from loom.kernel.model.events import Event, TraceLength
+from loom.kernel.model.gates import replay_of
 from loom.kernel.model.heads import Head
 from loom.kernel.model.pages import fit
 from loom.kernel.model.parks import Edge
@@ -116,10 +117,12 @@ def take_snapshot(connection: Connection, now: Instant, limits: Limits, rng: Ran
     statements = Statements(connection, now)
     generation = statements.first("generation", dict)
     assert generation is not None, "the schema creates this row"
+    features = tuple(json.loads(generation["features"]))
     tx = TxContext(
         now=now,
         epoch=generation["epoch"],
-        features=tuple(json.loads(generation["features"])),
+        features=features,
+        replay_rules=replay_of(features),
         limits=limits,
         new_incarnation=lambda: Incarnation(rng.getrandbits(63)),
         new_head=_heads_from(statements),

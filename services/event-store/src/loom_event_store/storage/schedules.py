@@ -66,7 +66,7 @@ def schedule_row(write: WriteSchedule) -> Parameters:
     """Return the columns of a schedule. `forgotten`: the number of its newest firing that isn't kept."""
     schedule, start = write.schedule, write.schedule.start
     options = {name: value for name, value in rows.plain_row(start).items() if value not in (None, ())}
-    del options["follows_rollout"]  # always false, and an older service would take the schedule for damaged
+    del options["follows_rollout"]  # it has no effect in a schedule
     return {
         **{name: getattr(schedule, name) for name in _STATE},
         **rows.plain_row(schedule.timing),

@@ -136,7 +136,7 @@ async def _stop(round: Round, item: c.Erasable) -> Remnant:
 
 async def _erase(round: Round, heads: Sequence[Head]) -> int:
     """Erase executions in one call, and return how many. If that fails, halve them, so that only a bad one stays."""
-    force = (round.erasure.force and any(head.debts for head in heads)) or None  # older stores reject the member
+    force = round.erasure.force
     try:
         kept = (await round.store.ask(c.EraseExecutions(**round.address, items=list_logs(heads), force=force))).kept
     except Refused:

@@ -7,7 +7,7 @@ from argparse import ArgumentParser, Namespace
 from loom.errors import LoomError
 from loom.kernel import calls as c
 from loom.kernel.model.clock_jumps import is_recent
-from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS, why_outdated
+from loom.kernel.model.gates import FEATURES, NODE_LIVE_MS, SETTLED, why_outdated
 from loom.kernel.model.heads import Node
 from loom.kernel.text.times import show_instant
 from loom.stores.event_store import EventStore
@@ -46,7 +46,7 @@ async def _warn_of_workers(store: EventStore, features: tuple[str, ...], output:
 async def _list(store: EventStore, args: Namespace, output: Output) -> None:
     """Print the feature gates, then the processes. Silent ones don't stop a gate from being turned on."""
     info = await store.ask(c.ReadStore())
-    known = sorted({*FEATURES, *info.features, *(name for node in info.fleet for name in node.features)})
+    known = sorted({*FEATURES, *info.features, *(name for node in info.fleet for name in node.features)} - set(SETTLED))
     features = tuple((name, "on" if name in info.features else "off") for name in known)
     now = max((node.seen_at for node in info.fleet), default=0)
     nodes = tuple(_row(node, now) for node in info.fleet)
@@ -59,18 +59,18 @@ async def _list(store: EventStore, args: Namespace, output: Output) -> None:
 
 
 def _row(node: Node, now: int) -> tuple[str, ...]:
-    supported = ", ".join(node.features) or "none"
+    supported = ", ".join(name for name in node.features if name not in SETTLED) or "none"
     silent = "" if is_recent(node.seen_at, NODE_LIVE_MS, now) else "silent"
     return node.instance, node.role, node.version, supported, show_instant(node.seen_at), silent
 
 
 DETAILS = """
-Without an act, the command lists the services and gates. A feature gate protects data that older versions of Loom would
-damage. All gates are on in a new database. After an upgrade, turn on the new gates yourself. If you embed Loom, pass
-the URL of your Postgres database as --url.
+Without an act, the command lists the services and gates. A feature gate keeps what is new in a release off while the
+previous release still runs. All gates are on in a new database. After an upgrade, Loom turns them on once it hasn't
+seen an older process for five minutes. If you embed Loom, pass the URL of your Postgres database as --url.
 """
 _ON = "This fails with `fleet-behind` if a service that was active in the last 30 seconds doesn't support the feature."
-_OFF = "You can always turn a gate off. Work that needs the feature then waits. Loom no longer warns of the gate."
+_OFF = "Do this before you roll back to the previous release. The gate then stays off until you turn it on yourself."
 ACTS = (
     Act("on", "turn a feature gate on", _declare_gate, with_store(_switch), details=_ON),
     Act("off", "turn a feature gate off", _declare_gate, with_store(_switch), details=_OFF),

@@ -124,14 +124,15 @@ This also updates Loom's functions, permissions and the settings of the services
 database, and not through a connection pooler. You can run several migrations at the same time. The services never
 migrate, but check that the database is migrated.
 
-An upgrade prints its progress on stderr. The server's `statement_timeout` doesn't apply. After an interruption, the
-next run keeps the migrations and indexes that were finished.
+An upgrade prints its progress on stderr, and then each behaviour that it has turned on. The server's
+`statement_timeout` doesn't apply. After an interruption, the next run keeps the migrations and indexes that were
+finished.
 
 The command has exit codes of its own:
 
 - 1: the owner lacks a right, a table lacks a key, or a statement failed and its migration was rolled back
 - 7: the database can't be reached, or refuses the connection
-- 8: another migration is still running, or a table was locked for too long
+- 8: another migration is still running, a table was locked for too long, or a release before the previous one runs
 - 10: an applied migration differs from the one in this version
 - 11: the database was migrated by a newer version of Loom
 """

@@ -15,7 +15,7 @@ from loom.client.quarantine import lift_quarantine
 from loom.client.sleeps import plan_wake
 from loom.client.values.converter import Packed
 from loom.client.values.plain import escape_look_alikes
-from loom.errors import FleetBehind, Invalid, LoomError, NotParked, Refused, ResumeContended
+from loom.errors import Invalid, LoomError, NotParked, Refused, ResumeContended
 from loom.ids import ExecutionRef, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import parks as p
@@ -316,8 +316,6 @@ async def _try_repeat(store: EventStore, head: Head, step: str) -> str:
     assert head.park_seq is not None, "only parked executions have waits"
     try:
         await store.ask(replace(_resume_call(head.ref, head.park_seq, None), step=step, verdict="repeat"))
-    except FleetBehind:  # it concerns all executions
-        raise
     except Refused:
         return "no longer waiting"
     except ResumeContended:

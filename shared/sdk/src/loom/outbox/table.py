@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import hashlib
 from base64 import b64decode, b64encode
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, fields, replace
 from importlib import import_module
 from typing import Any, NamedTuple
 
 from loom import tracing
-from loom.client.rollouts import set_mark
 from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import Encoders
@@ -35,10 +34,10 @@ CREATE INDEX IF NOT EXISTS loom_outbox_rejected ON loom_outbox (execution_id, cr
 """
 
 _KINDS: dict[str, type[c.Start | c.Send]] = {"start": c.Start, "send": c.Send}
-_BRIEF = Encoders(lambda cls: {field.name: (field.default,) for field in fields(cls)})  # for older relays
+_BRIEF = Encoders(lambda cls: {field.name: (field.default,) for field in fields(cls)})  # a relay may be older
 
 _FOLLOWS_ROLLOUT = "\n"
-"""Follows the JSON of a call with that mark. An older relay ignores the space, but would reject a row with a member."""
+"""In the rows that Loom 0.10.0 and earlier have written, this ending stands for the member `follows_rollout`."""
 
 
 def declare_table(metadata: Any) -> None:
@@ -80,13 +79,11 @@ class Entry:
     def encode(self) -> Row:
         """Return the row, with the trace that is current."""
         kind = type(self.call)
-        unmarked = set_mark(self.call, follows=False)
-        mark = "" if unmarked == self.call else _FOLLOWS_ROLLOUT
         return Row(
             namespace=self.call.namespace,
             execution_id=self.call.execution_id,
             kind=c.name_of(kind),
-            call=_BRIEF[kind](unmarked) + mark,
+            call=_BRIEF[kind](self.call),
             large_values="\n".join(b64encode(data).decode() for data in self.large_values),
             traceparent=tracing.current(),
         )
@@ -98,7 +95,7 @@ class Entry:
             kind = _KINDS[row.kind]
             call = parse_request(kind, scan(row.call.encode(), Limits(), carried=carried_in(kind)), Limits())
             if row.call.endswith(_FOLLOWS_ROLLOUT):
-                call = set_mark(call, follows=True)
+                call = _follow_rollout(call)
             return cls(call, tuple(map(b64decode, row.large_values.split())))
         except (KeyError, ValueError):
             raise Invalid("the relay can't read this row: upgrade it to the application's version of Loom") from None
@@ -110,3 +107,9 @@ class Entry:
             for data in self.large_values
         )
         return [*values, self.call]
+
+
+def _follow_rollout(call: c.Start | c.Send) -> c.Start | c.Send:
+    if isinstance(call, c.Start):
+        return replace(call, follows_rollout=True)
+    return replace(call, start=call.start and replace(call.start, follows_rollout=True))

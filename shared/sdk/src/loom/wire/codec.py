@@ -28,6 +28,7 @@ KEY_HEADER = "Idempotency-Key"
 CREDENTIAL_HEADER = "Loom-Credential"
 RELAYED_HEADER = "Loom-Relayed"  # the key's owner only passes on this start or message, and isn't its caller
 FAIL_FAST_HEADER = "Loom-Fail-Fast"  # the caller repeats for long, so a store without its database refuses at once
+VERSION_HEADER = "Loom-Version"  # the release of the sender, in requests and in responses
 VIA_HEADER = "Loom-Via"  # the shards that have forwarded a request
 NOWHERE = "*"  # its value for a request that only concerns the shard that gets it
 SHARD_HEADER = "Loom-Shard"  # the shard for which a request is meant; the services of others refuse it

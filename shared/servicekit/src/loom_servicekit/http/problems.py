@@ -15,7 +15,7 @@ from starlette.responses import Response
 from starlette.routing import Match
 
 from loom import tracing
-from loom.errors import NO_ROUTE, PREFIXED_ROUTE, Invalid, LoomError, NotFound, Unauthenticated
+from loom.errors import Invalid, LoomError, NotFound, Unauthenticated
 from loom.kernel.model.raw_json import RawJson, encode
 from loom_servicekit.http.addresses import redirect_without_slash
 
@@ -60,9 +60,10 @@ def respond_to_unrouted(method: str, path: str, status: int, headers: Mapping[st
     """Return the problem for an unknown path (404), or for a method that the path doesn't have (405)."""
     problem: LoomError = Invalid(f"the method {method} isn't supported here")
     if status == 404 and _PREFIXED.match(path):
-        problem = NotFound(PREFIXED_ROUTE, route="prefixed")
+        detail = "the path has a prefix before Loom's own: let the proxy remove it, or correct the URL"
+        problem = NotFound(detail, route="prefixed")
     elif status == 404:
-        problem = NotFound(NO_ROUTE, route="unknown")
+        problem = NotFound("there is no such resource: see /docs", route="unknown")
     response = problem_response(problem, path, status)
     response.headers.update(headers or {})
     return response

@@ -26,7 +26,7 @@ BEGIN
                 heads.head, given.parent_incarnation, given.child_key, given.child_namespace, given.child_id,
                 given.child_incarnation, given.status, given.outcome, given.types, given.on_parent_close, given.scope,
                 given.ignored, given.consumed_at_seq, given.workflow, given.input_digest, given.awaited, given.tally,
-                coalesce(given.judged, false) -- older versions don't send it
+                given.judged
               FROM jsonb_populate_record(NULL::edges, new_row) AS given
               JOIN heads ON heads.incarnation = given.parent_incarnation
             ON CONFLICT (parent_head, parent_incarnation, child_key) DO UPDATE SET (
@@ -35,9 +35,7 @@ BEGIN
             ) = (
                 excluded.child_namespace, excluded.child_id, excluded.child_incarnation, excluded.status,
                 excluded.outcome, excluded.on_parent_close, excluded.scope, excluded.ignored, excluded.consumed_at_seq,
-                coalesce(excluded.awaited, edges.awaited), excluded.tally,
-                excluded.judged, -- older versions don't send the types: keep them as long as the outcome
-                CASE WHEN excluded.outcome IS NOT NULL THEN coalesce(excluded.types, edges.types) END
+                coalesce(excluded.awaited, edges.awaited), excluded.tally, excluded.judged, excluded.types
             );
         WHEN 'move_edge' THEN -- in place: the row keeps its id, by which the end of the child finds and locks it
             UPDATE edges SET orphaned = false, awaited = NULL, (parent_head, parent_incarnation) = (
@@ -218,10 +216,10 @@ BEGIN
                 ) RETURNING head
             ), unaudited AS (DELETE FROM audits WHERE head IN (SELECT head FROM forgotten))
             DELETE FROM refusals WHERE head IN (SELECT head FROM forgotten);
-        WHEN 'features' THEN -- see `gates_on`; older versions don't send `kept_off`
+        WHEN 'features' THEN
             UPDATE store SET
-                features = array_remove(ARRAY(SELECT jsonb_array_elements_text(new_row->'features')), 'unawaited-steps'),
-                kept_off = ARRAY(SELECT jsonb_array_elements_text(coalesce(new_row->'kept_off', to_jsonb(kept_off))));
+                features = ARRAY(SELECT jsonb_array_elements_text(new_row->'features')),
+                kept_off = ARRAY(SELECT jsonb_array_elements_text(new_row->'kept_off'));
         END CASE;
     END LOOP;
 END
@@ -236,21 +234,7 @@ DECLARE
 BEGIN
     FOR written IN
         INSERT INTO heads
-        SELECT whole.* FROM jsonb_array_elements(p_rows) AS given (new_row), jsonb_populate_record(NULL::heads, coalesce(
-            -- Older versions don't send these columns: keep their values, except in a tombstone.
-            (SELECT jsonb_build_object(
-                        'postponed_until', postponed_until,
-                        'replay', replay, 'note', note, 'failures', failures, 'failure', failure,
-                        'quarantined_at', quarantined_at, 'lease_ms', lease_ms, 'delay_ms', delay_ms,
-                        'rules', rules, 'subject', subject, 'rerun_of', rerun_of, 'rerun_as', rerun_as,
-                        'group', "group", 'priority', priority, 'shares_slot', shares_slot, 'has_total', has_total,
-                        'successor', successor, 'inbox_mark', inbox_mark, 'budgets', budgets,
-                        'debts', debts, 'debt_list', debt_list, 'skips_unawaited', skips_unawaited, 'heir', heir,
-                        'item_tally', item_tally
-                    ) FROM heads
-              WHERE incarnation = (new_row->>'incarnation')::bigint AND new_row->>'status' <> 'deleted'),
-            '{"replay": 1, "failures": 0}'
-        ) || new_row) AS whole
+        SELECT whole.* FROM jsonb_array_elements(p_rows) AS given (new_row), jsonb_populate_record(NULL::heads, new_row) AS whole
         ON CONFLICT (head) DO UPDATE SET (
             namespace, execution_id, incarnation, chain, link, unfenced, token, grant_hash, owner, lease_until,
             status, last_seq, last_position, park_seq, waits, wake_at, unknown_tail, workflow, code_version, queue,
@@ -274,8 +258,7 @@ BEGIN
             excluded.quarantined_at, excluded.lease_ms, excluded.delay_ms, excluded.rules, excluded.subject,
             excluded."group", excluded.priority, excluded.shares_slot, excluded.successor, excluded.inbox_mark,
             excluded.budgets, excluded.debts, excluded.debt_list, excluded.skips_unawaited, excluded.heir,
-            excluded.item_tally,
-            excluded.debt_kinds, excluded.has_total -- an older version erases it on purpose, because it may have changed the debts
+            excluded.item_tally, excluded.debt_kinds, excluded.has_total
         )
         RETURNING head, incarnation, status, replay, ended_at
     LOOP

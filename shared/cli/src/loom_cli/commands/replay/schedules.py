@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import AsyncIterator
-from contextlib import suppress
 
 from loom.client.schedules import list_schedules
 from loom.client.values import Codec
 from loom.client.values.converter import Packed
-from loom.errors import NotFound
 from loom.ids import Namespace, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.schedules.rows import is_active
@@ -53,9 +51,8 @@ async def list_unfit_schedules(
 
 
 async def _list_schedules(store: EventStore, namespace: Namespace) -> AsyncIterator[c.ScheduleState]:
-    with suppress(NotFound):  # an older server has no schedules
-        async for shown in list_schedules(store, c.ListSchedules(namespace=namespace)):
-            yield shown.schedule
+    async for shown in list_schedules(store, c.ListSchedules(namespace=namespace)):
+        yield shown.schedule
 
 
 async def _read_input(store: EventStore, listed: c.ScheduleState, codec: Codec | None) -> Packed | None:

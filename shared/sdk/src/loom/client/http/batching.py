@@ -16,7 +16,7 @@ from loom.client.http.pool import Connections, read_response
 from loom.client.http.transport import HungUp, NoResponse, Request, Response
 from loom.kernel.model.raw_json import encode
 from loom.wire.batches import BATCH_CALLS, BATCH_PATH, BatchedCall, BatchedResponse, CallBatch
-from loom.wire.codec import FAIL_FAST_HEADER, RELAYED_HEADER, SHARD_HEADER, VIA_HEADER
+from loom.wire.codec import FAIL_FAST_HEADER, RELAYED_HEADER, SHARD_HEADER, VERSION_HEADER, VIA_HEADER
 
 IN_FLIGHT_MAX = 4
 """While this many requests are without a response, others wait for one, to travel together."""
@@ -26,10 +26,10 @@ BYTES_MAX = 24 << 10
 """The longest body, and the sum of those that travel together. Encoding may double it, and services let requests of up
 to 64 KiB pass larger ones."""
 ALONE_S = 60.0
-"""How long requests travel alone after a server didn't know batches. It may have been upgraded since."""
+"""How long requests travel alone after a batch has met no route. A proxy may only pass on other paths."""
 
 _COMMON_HEADERS = frozenset(
-    {"Authorization", "Content-Type", VIA_HEADER, SHARD_HEADER, RELAYED_HEADER, FAIL_FAST_HEADER}
+    {"Authorization", "Content-Type", VERSION_HEADER, VIA_HEADER, SHARD_HEADER, RELAYED_HEADER, FAIL_FAST_HEADER}
 )
 _RESPONSE = TypeAdapter(BatchedResponse)
 

@@ -25,6 +25,7 @@ from loom.kernel.calls import (
     RenewBatch,
 )
 from loom.kernel.calls.reruns import RERUN_MS, may_rerun
+from loom.kernel.model.releases import RELEASE
 from loom.retention.erasures import Erase
 from loom.retention.sweeps import SweepNow
 from loom.stores.event_store import IN_DOUBT, add_doubt, is_in_doubt
@@ -35,6 +36,7 @@ from loom.wire.codec import (
     KEY_HEADER,
     NOWHERE,
     SHARD_HEADER,
+    VERSION_HEADER,
     VIA_HEADER,
     body_of,
     decode_answer,
@@ -89,7 +91,9 @@ class HttpClient:
         self._transport = transport or BatchingTransport(self._url, self._connections)
         self._key = ApiKey.from_environ() if key is None else ApiKey(key)
         self._attempts = attempts
-        self._headers = {VIA_HEADER: NOWHERE} if own_shard else {}
+        self._headers = {VERSION_HEADER: RELEASE}
+        if own_shard:
+            self._headers[VIA_HEADER] = NOWHERE
         if isinstance(own_shard, str):
             self._headers[SHARD_HEADER] = own_shard
         if attempts > 1:

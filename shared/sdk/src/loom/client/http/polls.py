@@ -43,8 +43,8 @@ def is_poll(call: c.ReadEvents) -> bool:
 class Polls:
     """The polls for event logs of one client on one event loop.
 
-    The first ones are sent as they are, which is fastest. Further polls for an end share requests. Those that can't,
-    also because the service is older, take turns to ask without being kept open.
+    The first ones are sent as they are, which is fastest. Further polls for an end share requests. Those that can't
+    take turns to ask without being kept open.
     """
 
     def __init__(self, http: HttpClient) -> None:

@@ -74,15 +74,9 @@ class Append(Call[Appended]):
     settlements: tuple[Settlement, ...] = ()
     """The reservations of the attempts whose ends are among the events, with the amounts that these have used."""
     ttl_ms: int | None = None
-    """Also renew the lease of a running execution, for so many milliseconds from now.
-
-    Older stores reject it, so wait for the gate `replay-8`.
-    """
+    """Also renew the lease of a running execution, for so many milliseconds from now."""
     quiet: bool = False
-    """The caller also runs the parent, which needs no hint about the end of this child.
-
-    Older stores reject it, so wait for the gate `replay-8`.
-    """
+    """The caller also runs the parent, which needs no hint about the end of this child."""
 
 
 @strict_dataclass

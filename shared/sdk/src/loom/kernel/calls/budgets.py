@@ -50,7 +50,7 @@ class BudgetsDeclared:
 class DeclareBudgets(Call[BudgetsDeclared]):
     """Put the execution under these `budgets`, with its next runs and the children that it starts from now on.
 
-    Each replaces the one with the same name or chain, and the same unit. This needs the feature gate `replay-7`.
+    Each replaces the one with the same name or chain, and the same unit.
     """
 
     namespace: Namespace

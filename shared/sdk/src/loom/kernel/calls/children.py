@@ -80,7 +80,7 @@ class StartChild(Call[ChildStarted]):
     """The version of the workflow's code. A start without one gets the newest that its queue's workers have."""
     follows_rollout: bool = False
     """Start the version that an operator has chosen instead of `code_version`, if workers have published equal schemas
-    for both. Has no effect in a schedule, or while the feature gate `replay-10` is off.
+    for both. Has no effect in a schedule.
     """
     queue: str | None = None
     """The queue from which workers claim the child. By default it is the parent's."""
@@ -137,7 +137,7 @@ class NewChild:
     """The version of the workflow's code. A start without one gets the newest that its queue's workers have."""
     follows_rollout: bool = False
     """Start the version that an operator has chosen instead of `code_version`, if workers have published equal schemas
-    for both. Has no effect in a schedule, or while the feature gate `replay-10` is off.
+    for both. Has no effect in a schedule.
     """
     queue: str | None = None
     """The queue from which workers claim the child. By default it is the parent's."""
@@ -227,8 +227,7 @@ class StartChildren(Call[ChildrenStarted]):
     """Also claim the children, all or none.
 
     All must be new and in the parent's queue, without a delay, a group or a priority. The queue must not be paused, and
-    no execution with a group or a priority may wait for its turn there. Older stores reject it, so wait for the gate
-    `replay-8`.
+    no execution with a group or a priority may wait for its turn there.
     """
 
 

@@ -67,7 +67,7 @@ class ContinueAsNew(Call[Continued]):
     """
     follows_rollout: bool = False
     """Start the version that an operator has chosen instead of `code_version`, if workers have published equal schemas
-    for both. Has no effect in a schedule, or while the feature gate `replay-10` is off.
+    for both. Has no effect in a schedule.
     """
     ignore_outcomes: tuple[str, ...] = ()
     """Keys of children whose outcome is not needed any more."""

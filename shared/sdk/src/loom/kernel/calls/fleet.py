@@ -91,7 +91,7 @@ class StoreInfo:
     now: Instant | None = None
     """The store's clock when it responded."""
     database: str | None = None
-    """`postgres` or `sqlite`. Older stores send neither."""
+    """`postgres` or `sqlite`."""
     kept_off: tuple[str, ...] = ()
     """The gates that are off on purpose, so that Loom neither turns them on nor warns of them."""
 

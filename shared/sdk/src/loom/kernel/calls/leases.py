@@ -67,8 +67,7 @@ class Claim(Call[Claimed]):
     takes_back: bool = False
     """You were the owner with this `token`, and have outlived your lease.
 
-    The lost claim then doesn't count towards quarantine, and no delay applies. Older stores reject it, so wait for the
-    gate `replay-8`.
+    The lost claim then doesn't count towards quarantine, and no delay applies.
     """
 
 

@@ -78,21 +78,19 @@ class ClaimRunnable(Call[Claims]):
     """
     tails_from: int | None = None
     """A log with at least this many events comes from its last answered park on, for a worker that keeps parked
-    workflows in memory. Older stores reject it, so wait for the gate `replay-5`.
+    workflows in memory.
     """
     cancelled: bool = False
     """Claim only parents with open children that nobody has claimed since their cancel request, also beyond a `running`
-    limit. Cancel their children and release them, but begin no step. This call never waits, and needs the gate
-    `replay-8`.
+    limit. Cancel their children and release them, but begin no step. This call never waits.
     """
     spares_expired: bool = False
     """Leave executions whose lease has expired to their last owners.
 
-    Send it for some seconds after an outage, because these may have results to record. It needs the gate `replay-8`.
+    Send it for some seconds after an outage, because these may have results to record.
     """
     backlog: WorkerBacklog | None = None
     """Claim nothing of a lower priority, and nothing of the backlog's kinds at the same priority.
 
-    If nothing else is runnable, claim one such execution that has a cancel request. This call never waits, and needs
-    the gate `replay-9`.
+    If nothing else is runnable, claim one such execution that has a cancel request. This call never waits.
     """

@@ -23,12 +23,10 @@ class RequestPermit(Call[Permit]):
     """Ask for a permit for one attempt at a step. If there is none, book a turn at the end of your waitlist.
 
     The permits of one rate and key are at least `interval_us` apart. A call that you repeat takes another permit or
-    turn, which costs time but never exceeds the rate. This needs the feature gate `replay-6`.
+    turn, which costs time but never exceeds the rate.
 
     Each priority of executions has its own waitlist, and higher waitlists go first. The highest is that of cleanups,
     which has all steps of executions with a cancel request.
-
-    These need the gate `replay-7`.
     """
 
     namespace: Namespace

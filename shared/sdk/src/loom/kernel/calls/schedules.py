@@ -187,9 +187,9 @@ class SetSchedule(OfSchedules, Call[ShownSchedule]):
     start_within_ms: int | None = None
     """Drop a time that has no worker so long after it was due."""
     start_at: Instant | None = None
-    """Leave out the times before this one. This needs the feature gate `replay-11`."""
+    """Leave out the times before this one."""
     end_at: Instant | None = None
-    """Leave out the times after this one. This needs the feature gate `replay-11`."""
+    """Leave out the times after this one."""
 
 
 @strict_dataclass
@@ -205,9 +205,9 @@ class DeclaredSchedule(OfSchedules):
     start_within_ms: int | None = None
     """Drop a time that has no worker so long after it was due."""
     start_at: Instant | None = None
-    """Leave out the times before this one. This needs the feature gate `replay-11`."""
+    """Leave out the times before this one."""
     end_at: Instant | None = None
-    """Leave out the times after this one. This needs the feature gate `replay-11`."""
+    """Leave out the times after this one."""
 
 
 @lenient_dataclass

@@ -53,7 +53,7 @@ class Start(Call[Started]):
     """The version of the workflow's code. A start without one gets the newest that its queue's workers have."""
     follows_rollout: bool = False
     """Start the version that an operator has chosen instead of `code_version`, if workers have published equal schemas
-    for both. Has no effect in a schedule, or while the feature gate `replay-10` is off.
+    for both. Has no effect in a schedule.
     """
     queue: str | None = None
     """The queue from which workers claim the execution. Without one, no worker ever gets it."""
@@ -110,7 +110,7 @@ class StartIfAbsent:
     """The version of the workflow's code. A start without one gets the newest that its queue's workers have."""
     follows_rollout: bool = False
     """Start the version that an operator has chosen instead of `code_version`, if workers have published equal schemas
-    for both. Has no effect in a schedule, or while the feature gate `replay-10` is off.
+    for both. Has no effect in a schedule.
     """
     queue: str | None = None
     input: RawJson = NULL

@@ -68,10 +68,7 @@ class Rollout:
 
 @strict_dataclass
 class SetRollout(Call[Rollout]):
-    """Give the starts without a version to one version, or a share of these starts.
-
-    Needs the feature gate `replay-9`.
-    """
+    """Give the starts without a version to one version, or a share of these starts."""
 
     namespace: Namespace
     queue: str

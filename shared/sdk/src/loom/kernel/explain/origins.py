@@ -22,7 +22,6 @@ from loom.kernel.model.questions import describe_question, locate_question
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.tallies import Tally
 from loom.kernel.store.view import View
-from loom.kernel.text.commands import UNSETTLED
 from loom.kernel.text.events import format_block, shorten
 from loom.kernel.text.tracebacks import UNLISTED, cut_causes, is_unlisted, locate_frame
 
@@ -175,7 +174,7 @@ def _read_block(wait: OperatorWait) -> Origin:
         return _make_origin(QUESTION, describe_question([wait]) or "", None, (name,))
     if locate_unsettled([wait]):
         origin = _read_block(replace(wait, id="blocked"))
-        return replace(origin, message=shorten(UNSETTLED + origin.message, MESSAGE_CHARS_MAX))
+        return replace(origin, message=shorten(f"the outcome is unknown: {origin.message}", MESSAGE_CHARS_MAX))
     reason = format_block(wait.operator)
     if found := _BLOCK.fullmatch(reason):
         name, error, *frame, message = found.groups("")

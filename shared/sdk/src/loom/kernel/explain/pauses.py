@@ -12,11 +12,11 @@ from loom.kernel.model.events import EventKind
 from loom.kernel.model.heads import LIVE, Head
 from loom.kernel.model.parks import Wait, is_pause_delay, pause_of
 from loom.kernel.model.raw_json import UNREADABLE
-from loom.kernel.rules.pauses import leave_out_ended, list_lineage, list_old_workers
+from loom.kernel.rules.pauses import leave_out_ended, list_lineage
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.pauses import PAUSES_MAX, is_in_force, locate_turn
 from loom.kernel.store.view import View
-from loom.kernel.text.pauses import format_old_workers, format_paused
+from loom.kernel.text.pauses import format_paused
 
 EVENTS_READ = 20  # to find a held step
 _OF_STEPS = (EventKind.EXECUTION_STEP_DELAYED, EventKind.STEP_RETRIED, EventKind.STEP_COMPLETED, EventKind.STEP_FAILED)
@@ -74,9 +74,9 @@ def list_ahead(
 
 
 def list_pause_needs(view: View, namespace: Namespace | None, now: Instant) -> list[c.Need]:
-    """Return a need for each pause, also one that holds nothing, and for the workers that ignore the pauses."""
+    """Return a need for each pause, also one that holds nothing."""
     pauses = [leave_out_ended(view, each) for each in view.pauses_in_force(namespace, now, PAUSES_MAX)]
-    needs = [
+    return [
         c.Need(
             code="pause",
             text=format_paused(pause),
@@ -89,19 +89,3 @@ def list_pause_needs(view: View, namespace: Namespace | None, now: Instant) -> l
         )
         for pause in pauses
     ]
-    # One need for each namespace, because an old worker ignores all its pauses alike.
-    for pause in {each.namespace: each for each in pauses}.values():
-        if owners := list_old_workers(view, pause.namespace, now):
-            text = format_old_workers(owners)
-            needs.append(
-                c.Need(
-                    code="pause-ignored",
-                    text=text,
-                    namespace=pause.namespace,
-                    count=0,
-                    more=False,
-                    since=pause.since,
-                    oldest=(),
-                )
-            )
-    return needs

@@ -38,7 +38,7 @@ def correct_needs(needs: c.Needs, failure: str) -> c.Needs:
     symptoms: dict[str, list[c.Need]] = {}
     others = []
     for need in needs.items:
-        if need.code in _SYMPTOMS and need.oldest:  # older commands can't print a new code without an execution
+        if need.code in _SYMPTOMS and need.oldest:  # the need that replaces them names an execution
             symptoms.setdefault(need.namespace, []).append(need)
         else:
             others.append(need)

@@ -20,28 +20,32 @@ from loom.kernel.explain.text import (
     format_outdated,
 )
 from loom.kernel.model.command_ids import name_in
+from loom.kernel.model.gates import QUIET_MS
 from loom.kernel.model.heads import Head
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.rates import PLACE, misfit_of
 from loom.kernel.text.commands import has_full_log
 from loom.kernel.text.debts import advise_on
-from loom.kernel.text.pauses import OLD_WORKERS_ADVICE, format_held
+from loom.kernel.text.pauses import format_held
 from loom.kernel.text.tallies import RERUN_ADVICE
 from loom.kernel.text.times import show_second
 
 PARTIAL = "Loom is still finding the causes of some failures, so these numbers may grow."
 
-GATE_ADVICE = "Upgrade all services and workers, and then turn the gate on. To do without the gate, turn it off."
+GATE_ADVICE = (
+    f"Upgrade all services, workers and clients. Loom turns the gate on {QUIET_MS // 60_000} minutes after the last "
+    "older process has gone. You can also turn it on yourself."
+)
 
 RATES_SHOWN = 5
 WORKFLOWS_SHOWN = 3
 
 _IN_PROGRESS = {
-    "queued": "running or next in a queue",
+    "queued": "running or queued",
     "scheduled": "starting later",
     "limited": "waiting for a limit",
     "sleeping": "sleeping",
-    "listening": "listening for a message",
+    "listening": "waiting for a message",
     "parent": "waiting for children",
 }
 _BEFORE_RERUN = (
@@ -101,8 +105,6 @@ def advise(need: Need) -> str | None:
         return advise_on_choice(need.key)
     if need.pause is not None:
         return f"The pause has held {format_held(need.pause)} so far. Lift the pause when its cause is gone."
-    if need.code == "pause-ignored":
-        return OLD_WORKERS_ADVICE
     if need.code == "retrying":
         return advise_on_retries(need.key)
     if need.code == "failed-items" and chain_id(need.oldest[0]) != need.oldest[0].execution_id:
@@ -228,13 +230,7 @@ def format_paused(state: QueueState, *, count: int, more: bool) -> str:
 def format_others(counts: Mapping[str, tuple[int, bool]]) -> str:
     """Describe the executions that need nobody. `counts` has their number by kind, and whether there may be more."""
     parts = [f"{format_count(*counts[kind])} {what}" for kind, what in _IN_PROGRESS.items() if kind in counts]
-    return "Going on without you: " + ", ".join(parts) + "." if parts else "No other executions are in progress."
-
-
-def reword_others(others: str) -> str:
-    """Return `Needs.others` for a screen. The member must stay, because released conformance tests compare it."""
-    plainer = others.replace("Going on without you:", "In progress:")
-    return plainer.replace("listening for", "waiting for").replace("next in a queue", "queued")
+    return "In progress: " + ", ".join(parts) + "." if parts else "No other executions are in progress."
 
 
 def format_count(count: int, more: bool) -> str:

@@ -27,9 +27,7 @@ def format_search(search: c.InputSearch) -> str:
 
 
 def index_matches(search: c.InputSearch) -> dict[Incarnation, str]:
-    """Return the match of each item. An older store returns none, perhaps only for some pages of the search."""
-    if len(search.matches) != len(search.items):
-        return {}
+    """Return the match of each item."""
     return {head.incarnation: match for head, match in zip(search.items, search.matches, strict=True)}
 
 

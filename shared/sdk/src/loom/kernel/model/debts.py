@@ -215,7 +215,6 @@ def describe_unread(
     change = make_change(book, f"unread@{message_id}", state)
     change["name"] = name
     change["error"] = UNREAD
-    # Stores of 0.9.0 don't know this error, and only show the reason.
     change["reason"] = f"a wait took this message in event {consumed_seq}, but the workflow never read it"
     if is_request:
         change["request"] = message_id

@@ -39,7 +39,7 @@ class NewEvent:
     """The time at which the workflow has got this message or outcome, if that was before this append.
 
     The payload and the types must then be the bytes that the store would copy, with this time as a last member `at`.
-    The append needs `expected_seq`, and a run that has begun with the gate `replay-11` on.
+    The append needs `expected_seq`.
     """
 
 

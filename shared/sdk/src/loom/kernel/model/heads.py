@@ -166,7 +166,7 @@ class Head:
     debts: DebtCounts | None = None
     """The open debts, or null if there are none."""
     skips_unawaited: bool | None = None  # never False
-    """True if the run has begun while the gate `unawaited-steps` was off."""
+    """True if the run cancels the steps that its function has never awaited, as runs of Loom 0.3.0 did."""
     has_total: bool | None = None  # never False; without the mark, the end of an owner needn't read the queue
     """True if a worker has claimed the execution while its queue had a total."""
     tally: Tally | None = None

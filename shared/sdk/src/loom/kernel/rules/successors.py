@@ -5,11 +5,9 @@ A message *waits* for the next run if it is unread and has a `next_start`. That 
 
 from __future__ import annotations
 
-from contextlib import suppress
 from dataclasses import fields, replace
 from typing import Any
 
-from loom.errors import FleetBehind
 from loom.ids import ExecutionId, Instant, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.callers import decode_caller
@@ -116,12 +114,10 @@ def _start_for_messages(ended: ChangeBuilder) -> ChangeBuilder | None:
     if oldest is None or oldest.next_start is None:
         return None
     how = _decode_start(oldest.next_start)
-    with suppress(FleetBehind):  # a gate that it needs was turned off, which must not keep this run from ending
-        following = open_run(view, ended.tx, how, head)
-        following.update_head(inbox_mark=mark)
-        record_start(following, how, reason="continued", caller=decode_caller(oldest.caller, oldest.caller_name))
-        return following
-    return None
+    following = open_run(view, ended.tx, how, head)
+    following.update_head(inbox_mark=mark)
+    record_start(following, how, reason="continued", caller=decode_caller(oldest.caller, oldest.caller_name))
+    return following
 
 
 def _decode_start(text: RawJson) -> c.StartIfAbsent:

@@ -35,6 +35,7 @@ class TxContext:
     now: Instant
     epoch: int
     features: tuple[str, ...]
+    replay_rules: int  # of a log that begins now
     limits: Limits
     new_incarnation: Callable[[], Incarnation]
     new_head: Callable[[], int]

@@ -6,8 +6,6 @@ from loom.kernel import calls as c
 from loom.kernel.text.times import show_second
 
 HELD_ADVICE = "No attempt begins until the pause ends. The timeouts stand still meanwhile."
-OLD_WORKERS_ADVICE = "Upgrade Loom in these workers, or stop them."
-WORKERS_NAMED = 3
 
 
 def name_target(pause: c.Pause | c.SetPause | c.LiftPause) -> str:
@@ -50,10 +48,3 @@ def format_pause_reason(reason: c.Reason) -> str:
     if reason.code == "pause-ahead":
         return f"will make no attempt, because {format_paused(reason.pause)}"
     return f"waits, because {format_paused(reason.pause)}"
-
-
-def format_old_workers(owners: list[str]) -> str:
-    """Name the workers that would run paused steps."""
-    names = ", ".join(owners[:WORKERS_NAMED])
-    more = f" and {len(owners) - WORKERS_NAMED} more" if len(owners) > WORKERS_NAMED else ""
-    return f"workers ignore the pauses, because their version of Loom is too old: {names}{more}"
