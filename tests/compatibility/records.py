@@ -1,22 +1,23 @@
-"""The records of releases, which `make record-release` writes. Each is a folder named by a date and a commit.
+"""The records of releases, which `make record-release` writes.
 
-A record has the release's public surface, and the data of the scenes as the release left it when it was killed.
-It has the manual and the examples, with their tests.
-From 0.3.0 on, it also has the databases of two shards, and open logs of agents.
+Each release has a folder in `releases`, named by a date and a commit. It has the data of the scenes, as the release
+left it when it was killed. From 0.3.0 on, it also has the databases of two shards, and open logs of agents.
 
-The files of the surface only have the facts that are new or different since the release before.
+Only the programs of the last release have to keep working. `last_release` has its public surface, and its manual and
+examples with their tests.
 """
 
 from __future__ import annotations
 
-from functools import cache
 from pathlib import Path
 
-from tests.compatibility.surface.facts import Surface, apply_changes, read_surface
+from tests.compatibility.surface.facts import Surface, read_surface
 
 FOLDER = Path(__file__).with_name("releases")
 RECORDS = sorted(path for path in FOLDER.iterdir() if path.is_dir())
 """Oldest first."""
+
+LAST_RELEASE = Path(__file__).with_name("last_release")
 
 
 def commit_of(record: Path) -> str:
@@ -24,9 +25,6 @@ def commit_of(record: Path) -> str:
     return record.name.rpartition("-")[2]
 
 
-@cache
-def read_released(record: Path, part: str) -> Surface:
-    """Return one part of a release's whole surface."""
-    earlier = [each for each in RECORDS if each < record]
-    before = read_released(earlier[-1], part) if earlier else {}
-    return apply_changes(before, read_surface(record / f"{part}.yaml"))
+def read_released(part: str) -> Surface:
+    """Return one part of the last release's surface."""
+    return read_surface(LAST_RELEASE / f"{part}.yaml")

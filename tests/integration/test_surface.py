@@ -1,8 +1,8 @@
-"""Programs keep working: nothing that a release made public is removed or narrowed."""
+"""Programs keep working: whatever the last release made public stays, or has an upgrade step."""
 
 from __future__ import annotations
 
-import sys
+import tomllib
 from functools import cache
 from importlib import import_module
 from pathlib import Path
@@ -12,11 +12,13 @@ import pytest
 import loom
 from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
-from tests.compatibility.records import RECORDS, read_released
+from tests.compatibility.records import LAST_RELEASE, read_released
 from tests.compatibility.surface.facts import collect, list_breaks
 from tests.compatibility.surface.parts import PARTS
 from tests.compatibility.surface.python import list_members
-from tests.fixtures import forking
+from tests.fixtures.paths import ROOT
+
+BREAKS = tomllib.loads((LAST_RELEASE / "breaks.toml").read_text("utf-8"))
 
 DEFINED_IN = {
     "loom.client.approvals": "DecidedApproval OpenApproval",
@@ -53,24 +55,21 @@ def read_part(part: str) -> dict:
 
 
 @pytest.mark.parametrize("part", PARTS)
-@pytest.mark.parametrize("record", RECORDS, ids=lambda record: record.name)
-def test_surface_of_the_release_is_kept(record: Path, part: str) -> None:
-    """If this fails, keep the old form beside the new one. Don't change the record."""
-    breaks = list_breaks(read_released(record, part), read_part(part))
+def test_surface_of_the_last_release_is_kept(part: str) -> None:
+    """If this fails, restore the old form. If users gain from the break, list it in `breaks.toml` instead."""
+    breaks = list_breaks(read_released(part), read_part(part))
 
-    if breaks:
-        pytest.fail("\n".join([f"These changes break programs of the release {record.name}:", *breaks]), pytrace=False)
+    assert sorted(breaks) == sorted(line for each in BREAKS.values() for line in each.get(part, ()))
 
 
-@pytest.mark.parametrize(
-    "path", ["heads.Head", "heads.Status", "calls.auditing.AuditFinding", "calls.auditing.Repaired"]
-)
-def test_path_in_an_earlier_reference_can_be_imported(path: str) -> None:
-    """These classes have moved since the API reference showed their modules."""
-    module, _, name = f"loom.kernel.{path}".rpartition(".")
-    program = f"from {module} import {name}; import {module}; assert {module}.{name} is {name}"
+@pytest.mark.parametrize("name", BREAKS)
+def test_break_has_its_upgrade_step(name: str) -> None:
+    """Users only learn of a break from the changelog's newest part."""
+    newest = (ROOT / "CHANGELOG.md").read_text("utf-8").split("\n## ")[1]
 
-    forking.run([sys.executable, "-c", program], check=True)
+    assert BREAKS[name]["step"] in " ".join(newest.split())
+
+
 
 
 @pytest.mark.parametrize("module", DEFINED_IN)
@@ -83,12 +82,11 @@ def test_public_name_stays_in_its_module(module: str) -> None:
 
 def test_context_shows_only_the_users_api() -> None:
     """An editor offers every member without an underscore. `list_members` leaves out those that are internal."""
-    shown, hidden = set(), []
+    shown = set()
 
     @loom.workflow
     async def look(ctx: loom.Context) -> None:
         shown.update(name for name in dir(ctx) if not name.startswith("_"))
-        hidden.append(ctx.replay)
 
     async def run() -> None:
         async with Loom() as env:
@@ -98,4 +96,3 @@ def test_context_shows_only_the_users_api() -> None:
     run_virtually(run)
 
     assert {"sleep", "execution"} <= shown <= set(list_members(loom.Context))
-    assert hidden == [REPLAY], "a released name still works"

@@ -44,7 +44,7 @@ def ignores_arguments(target):
 
 
 def test_make_lists_a_dozen_targets_under_headings():
-    """A newcomer sees every target of the Makefile itself, and no drill, benchmark or alias."""
+    """A newcomer sees every target of the Makefile itself, and no drill or benchmark."""
     output = make().stdout
     listed = re.findall(r"^  ([a-z-]+) +\w", output, re.MULTILINE)
 

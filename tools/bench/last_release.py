@@ -1,4 +1,4 @@
-"""The releases with which benchmarks compare today's code. They come from the repository's history."""
+"""The release with which benchmarks compare today's code. It comes from the repository's history."""
 
 from __future__ import annotations
 
@@ -10,15 +10,15 @@ from pathlib import Path
 
 from tests.fixtures.paths import ROOT
 
-COMMITS = {"0.6.0": "7dc88f63", "0.7.0": "408a5109", "0.8.0": "60b99185", "0.9.0": "95083083"}
-*_, VERSION = COMMITS
+VERSION = "0.10.0"
+COMMIT = "05f117c6"
 
 
 @contextmanager
-def extracted_release(version: str = VERSION) -> Iterator[Path]:
+def extracted_release() -> Iterator[Path]:
     """Yield a temporary tree with the release's packages and the fixtures of its tests."""
     with tempfile.TemporaryDirectory(prefix="loom-release-") as tree:
-        command = ["git", "archive", COMMITS[version], "shared", "services", "tests/fixtures"]
+        command = ["git", "archive", COMMIT, "shared", "services", "tests/fixtures"]
         archive = subprocess.check_output(command, cwd=ROOT)
         subprocess.run(["tar", "-x", "-C", tree], input=archive, check=True)
         yield Path(tree)

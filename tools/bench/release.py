@@ -24,7 +24,7 @@ from unittest.mock import patch
 from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import DURABLE
 from tools.bench.document import describe_run, format_range, format_table, wait_until_quiet
-from tools.bench.last_release import COMMITS, VERSION, extracted_release
+from tools.bench.last_release import extracted_release
 from tools.bench.peers.ratios import FORMS
 from tools.bench.peers.systems import SYSTEMS
 from tools.bench.peers.tables import NAMES
@@ -62,13 +62,13 @@ def main(options: argparse.Namespace) -> None:
     """Measure both forms of Loom, and print the table."""
     wait_until_quiet()
     rows = []
-    with extracted_release(options.release) as release:
+    with extracted_release() as release:
         for form in FORMS:
             with ExitStack() as opened:
                 trees = {"today": ROOT, "release": release, "control": release}
                 versions = {name: opened.enter_context(running_version(form, tree)) for name, tree in trees.items()}
                 rows += [[NAMES[form], *row] for row in compare(versions, options.rounds, options.seconds)]
-    print(f"{INTRODUCTION.format(options.release)}\n\n{format_table(HEADS, rows)}\n\n{describe_run()}")
+    print(f"{INTRODUCTION.format(VERSION)}\n\n{format_table(HEADS, rows)}\n\n{describe_run()}")
 
 
 def compare(versions: Mapping[str, Callable[[float], Sample]], rounds: int, seconds: float) -> list[list[str]]:
@@ -118,7 +118,6 @@ def _summarise(ratios: Sequence[float]) -> tuple[str, str]:
 
 if __name__ == "__main__":
     parser = argparse.ArgumentParser(description="Measure plain steps beside a release.")
-    parser.add_argument("--release", choices=COMMITS, default=VERSION, help=f"the release (default: {VERSION})")
     parser.add_argument("--rounds", type=int, default=6, help="rounds (default: 6)")
     parser.add_argument("--seconds", type=float, default=2, help="seconds of each measurement (default: 2)")
     main(parser.parse_args())

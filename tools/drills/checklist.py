@@ -22,7 +22,6 @@ CHANGED_CALLS = "append,claim_runnable,heartbeat,purge,read_reply,rerun,resume,s
 """The calls whose rule or SQL has changed since the last release."""
 
 DRILLS: Mapping[str, Sequence[str]] = {
-    "last-release": ("NAME=last-release", "ARGS=--sample"),
     "bad-days": ("NAME=bad-days",),
     "machine": ("NAME=machine",),
     "upgrade": ("NAME=upgrade",),

@@ -15,10 +15,9 @@ from pathlib import Path
 
 from tests.compatibility.dumps.keeping import pg_dump
 from tests.compatibility.manuals.keeping import keep_manual
-from tests.compatibility.records import FOLDER, RECORDS, commit_of, read_released
+from tests.compatibility.records import FOLDER, LAST_RELEASE, RECORDS, commit_of
 from tests.compatibility.scene.effects.ledger import BUCKET
 from tests.compatibility.scene.place import SETTINGS, Place
-from tests.compatibility.surface.facts import list_changes, read_surface, write_surface
 from tests.fixtures.cli.processes import loom_dev, running_shards
 from tests.fixtures.postgres import Postgres, free_port, running_postgres
 from tools.drills.failover.standby import streaming_pair
@@ -51,9 +50,11 @@ def main() -> int:
         if commit_of(Path(release.name)) in map(commit_of, RECORDS):
             raise NoRelease(f"{release.name} has a record, and records never change: name a newer release")
         if release.name < RECORDS[-1].name:
-            # A record's surface builds on the one before it, in the order of the folders' names.
+            # Its surface and its manual would replace those of a later release.
             raise NoRelease(f"{release.name} is older than the record {RECORDS[-1].name}: name a newer release")
         record(release, WORK)
+        for path in (*WORK.glob("record/*.yaml"), WORK / "record/manual.tar.xz"):
+            shutil.move(path, LAST_RELEASE / path.name)
         print(f"recorded {shutil.move(WORK / 'record', FOLDER / release.name)}")
     except NoRelease as why:
         print(why, file=sys.stderr)
@@ -68,8 +69,6 @@ def record(release: Release, folder: Path) -> None:
     for name in ("record", *PACKED):
         (folder / name).mkdir()
     release.run("-m", "tests.compatibility.surface.parts", str(folder / "record"))
-    for path in (folder / "record").glob("*.yaml"):
-        write_surface(path, list_changes(read_released(RECORDS[-1], path.stem), read_surface(path)))
     keep_manual(release.folder, folder / "manual")
     stage_agents(release, folder / "agents")
     stage_shards(release, folder / "shards")

@@ -10,7 +10,7 @@ SLOW ?= $(if $(ARGS),long,long quick system)
 
 # The drills of `make test-long`, beside a short form of the interleavings.
 LONG := slow brokers databases s3 dumps embedded versions windows chart agents laws shop real-shop conformance access typed-starts \
-        boot-storm failover frozen limits budgets asks again killpoints receipts outages pauses batch neighbours bad-days machine shards upgrade last-release jaeger fuzz soak storm network
+        boot-storm failover frozen limits budgets asks again killpoints receipts outages pauses batch neighbours bad-days machine shards upgrade jaeger fuzz soak storm network
 
 # A drill without a recipe of its own is a package of tools/drills.
 drill-%: $(DEV)
@@ -83,8 +83,7 @@ drill-slow: .system-programs .kafka ## Run the tests that are too slow for CI, s
 
 ##@ Versions and installations
 
-drill-upgrade: .postgres .kafka .faketime ## Upgrade from the last release, on SQLite and under load on Postgres with and without services, and check that nothing is lost; ARGS=COMMIT for an earlier one
-drill-last-release: .system-programs .kafka ## Run the last release's own tests of the SDK and the commands on today's source; ARGS=--sample is shorter, and ARGS=tests/unit/cli runs a part
+drill-upgrade: .postgres .kafka .faketime ## Upgrade from the last release, on SQLite and under load on Postgres with and without services, and check that nothing is lost
 drill-versions: .postgres ## Run Loom with the oldest and newest Python, libraries and agent frameworks; ARGS=--sample runs fewer tests, and ARGS=--short none
 
 drill-windows: .postgres .wine ## Install the wheel in a Python for Windows, and run the quick start, jobs and unit tests under Wine; ARGS="--only quick-start" selects scenes
@@ -102,14 +101,3 @@ drill-chart: .helm ## Check the Helm charts for every supported version of Kuber
 drill-cluster: .kafka .helm .jaeger ## Install, use, upgrade, split, encrypt and remove Loom on the Kubernetes cluster of LOOM_CLUSTER_KUBECONFIG; ARGS="--only split" runs one part
 	@$(call install,$(IMAGES) --missing --engine buildah)
 	@$(BIN)/python -m tools.drills.cluster $(ARGS)
-
-# Released manuals name these aliases.
-BARE := access again agents asks boot-storm budgets chart conformance failover frozen fuzz jaeger killpoints laws \
-        limits neighbours receipts shards simulation soak storm upgrade
-TESTS := test-brokers test-databases test-dumps test-embedded test-s3 test-slow test-versions
-
-.PHONY: $(BARE) $(TESTS) cluster-e2e schedules
-$(BARE): %: drill-% ;
-$(TESTS): test-%: drill-% ;
-cluster-e2e: drill-cluster ;
-schedules: drill-interleavings ;

@@ -47,6 +47,7 @@ RELEASED = {
     "408a510": ("event_store.59-timers.1-retention.4", "event-store.39", "timers.1", "retention.4"),
     "60b9918": ("event_store.59-timers.1-retention.4", "event-store.39", "timers.1", "retention.4"),
     "9508308": ("event_store.62-timers.1-retention.4", "event-store.39", "timers.1", "retention.4"),
+    "05f117c": ("event_store.63-timers.1-retention.4", "event-store.40", "timers.1", "retention.4"),
 }
 """The dumps of each release, by its commit. Those of the first have the schemas to which its bridges lead."""
 

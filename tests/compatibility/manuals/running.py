@@ -1,4 +1,4 @@
-"""Runs the tests of a release's manual and examples on today's code, in a pytest of their own."""
+"""Runs the tests of the last release's manual and examples on today's code, in a pytest of their own."""
 
 from __future__ import annotations
 
@@ -8,29 +8,15 @@ import tarfile
 from collections.abc import Iterable
 from pathlib import Path
 
+from tests.compatibility.records import LAST_RELEASE
 from tests.fixtures.cli.processes import environ
 from tools.drills.upgrade.releases import extract_all
 
 QUICK = ("test_examples.py", "test_documents.py", "test_recipes.py", "test_schedules.py", "test_*approvals.py")
 """The files whose tests run on virtual time."""
 
-EDITS = {
-    "from loom.kernel.events ": "from loom.kernel.model.events ",
-    "from loom.kernel.limits ": "from loom.kernel.model.store_limits ",
-    "from loom.kernel.parks ": "from loom.kernel.model.parks ",
-    "from loom.kernel.raw_json ": "from loom.kernel.model.raw_json ",
-    "from loom_cli.__main__ import run": "from loom_cli.running import run",
-    "from loom_cli.command ": "from loom_cli.frame.command ",
-    "assert re.search(shown, done.stdout": "assert words[0] != 'result' or re.search(shown, done.stdout",
-    "shown.split('…')": """re.sub('"detail":"(no worker|the arguments)[^…]*', '', shown).split('…')""",
-}
+EDITS: dict[str, str] = {}
 """Changes to the old tests, where a private name has moved or a message for people differs. Never change a program."""
-
-CORRECTIONS = {
-    # 0.2.0 shipped the order a second time. 0.3.0 and all later releases ask first.
-    "--result charge=450 --as order-17b": "--result charge=450 --repeat ship --as order-17b",
-}
-"""Changes to old pages where two releases disagree, so that no code can follow both. The changelog must have each."""
 
 _SETTINGS = """
 [pytest]
@@ -58,14 +44,13 @@ def shell():
 """
 
 
-def unpack_manual(record: Path, folder: Path) -> None:
+def unpack_manual(folder: Path) -> None:
     """Write the manual, the examples and their tests to the folder."""
-    with tarfile.open(record / "manual.tar.xz") as packed:
+    with tarfile.open(LAST_RELEASE / "manual.tar.xz") as packed:
         extract_all(packed, folder)
     (folder / "pytest.ini").write_text(_SETTINGS)
     (folder / "conftest.py").write_text(_FIXTURES)
     _replace(folder.glob("tests/**/*.py"), EDITS)
-    _replace(folder.glob("docs/**/*.md"), CORRECTIONS)
 
 
 def _replace(paths: Iterable[Path], changes: dict[str, str]) -> None:

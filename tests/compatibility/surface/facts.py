@@ -25,7 +25,6 @@ Traits = dict[str, Any]
 Facts = Iterator[tuple[str, Traits]]
 Surface = dict[str, Traits]
 
-GONE: Traits = {"gone": True}
 
 
 def list_breaks(released: Surface, today: Surface) -> list[str]:
@@ -93,15 +92,8 @@ def _is_stated(trait: str, value: Any) -> bool:
     return trait in ("is", "default") or not (value is None or value is False or value == [])
 
 
-def list_changes(before: Surface, after: Surface) -> Surface:
-    """Return the facts that are new or different. A fact that is gone has the trait `gone`."""
-    gone = {name: GONE for name in before if name not in after}
-    return dict(sorted((gone | {name: traits for name, traits in after.items() if before.get(name) != traits}).items()))
 
 
-def apply_changes(before: Surface, changes: Surface) -> Surface:
-    """Return the surface whose `list_changes` these are."""
-    return {name: traits for name, traits in sorted((before | changes).items()) if traits != GONE}
 
 
 def write_surface(path: Path, surface: Surface) -> None:

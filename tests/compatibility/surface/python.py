@@ -73,7 +73,7 @@ INTERNAL = {
     "InputSearch": {"inputs", "metas"},
     "Context": {
         "add_outcome", "advance_time", "arrivals_of", "ask_anew", "board", "budgets", "cancels", "forget_children",
-        "is_tolerant", "list_outcomes", "maps", "own_keys", "patches", "preview", "replay", "take_origin", "take_over",
+        "is_tolerant", "list_outcomes", "maps", "own_keys", "patches", "preview", "take_origin", "take_over",
         "take_schedule",
     },
     "Continuation": {"types"},

@@ -10,7 +10,7 @@ import pytest
 
 from loom.errors import FleetBehind, LeaseHeld
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REDRIVES
+from loom.kernel.model.gates import FEATURES, NEWEST_RULES
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.store import PostgresEventStore
 from tests.fixtures.event_stores import migrated_database
@@ -80,26 +80,26 @@ async def test_a_switch_sees_an_old_process_or_that_process_sees_the_gate(fleet)
     owner = await asyncpg.connect(fleet.url)
     for statements in (1, 2, 3, 4):
         await owner.execute("DELETE FROM event_store.nodes")
-        await fleet.ask(c.SwitchFeature(name=REDRIVES, on=False))
+        await fleet.ask(c.SwitchFeature(name=NEWEST_RULES, on=False))
 
         async with fleet.freeze(beat("old", ()), after=statements) as old:
             (switched,) = await asyncio.gather(
-                fleet.ask(c.SwitchFeature(name=REDRIVES, on=True)), return_exceptions=True
+                fleet.ask(c.SwitchFeature(name=NEWEST_RULES, on=True)), return_exceptions=True
             )
 
-        assert (REDRIVES in old.result().features) != isinstance(switched, FleetBehind)
+        assert (NEWEST_RULES in old.result().features) != isinstance(switched, FleetBehind)
     await owner.close()
 
 
 async def test_a_heartbeat_waits_for_a_switch_that_has_missed_it(fleet):
     """I56. The switch is frozen after it has read the fleet."""
-    await fleet.ask(c.SwitchFeature(name=REDRIVES, on=False))
+    await fleet.ask(c.SwitchFeature(name=NEWEST_RULES, on=False))
 
-    async with fleet.freeze(c.SwitchFeature(name=REDRIVES, on=True), after=SWITCH_READS):
+    async with fleet.freeze(c.SwitchFeature(name=NEWEST_RULES, on=True), after=SWITCH_READS):
         old = asyncio.create_task(fleet.ask(beat("old", ())))
         await until(lambda: old.done() or fetch(fleet.url, WAITING))
 
-    assert REDRIVES in (await old).features
+    assert NEWEST_RULES in (await old).features
 
 
 async def test_a_frozen_candidate_keeps_nobody_from_leading_and_then_loses(fleet):

@@ -63,10 +63,9 @@ async def test_an_open_agent_finishes_without_repeating_a_request_or_an_effect(s
     assert len(provider.requests) == 1
 
 
-@pytest.mark.parametrize("record", RECORDS[2:], ids=lambda record: record.name)
-def test_agents_of_a_released_manual_run(record, tmp_path):
+def test_agents_of_a_released_manual_run(tmp_path):
     """Releases from 0.3.0 on have tested these programs with the providers' clients."""
-    unpack_manual(record, tmp_path)
+    unpack_manual(tmp_path)
 
     if output := why_failing(tmp_path, "tests/long/agents"):
         pytest.fail(output, pytrace=False)

@@ -7,7 +7,7 @@ import pytest
 
 import loom_conformance
 from loom.kernel.calls import PORT_VERSION, AcquireLeadership, ReadStore, SwitchFeature
-from loom.kernel.model.gates import FEATURES, REDRIVES
+from loom.kernel.model.gates import FEATURES, NEWEST_RULES
 from loom_cli.commands import conformance
 from loom_conformance import Case, NotReachable, Subject
 from loom_conformance.door import Row
@@ -139,7 +139,7 @@ def test_conformance_suite_fleet_passes_beside_all_services(tmp_path: Path, on_p
     assert " 3/7, 4 not reachable" in result.stdout
 
 
-@pytest.mark.parametrize("off", [(), (REDRIVES,), FEATURES], ids=["all-on", "one-off", "all-off"])
+@pytest.mark.parametrize("off", [(), (NEWEST_RULES,), FEATURES], ids=["all-on", "one-off", "all-off"])
 async def test_conformance_leaves_the_gates_and_the_fleet_usable(shell: Shell, off: tuple[str, ...]) -> None:
     """A gate that an operator left off stays off, and no instance of a case keeps it from being switched on later."""
     for name in off:

@@ -10,7 +10,7 @@ from loom.errors import Invalid
 from loom_cli.commands import load_commands
 from loom_cli.frame import parsing
 from loom_cli.frame.parsing import parse_words
-from tests.compatibility.records import RECORDS, read_released
+from tests.compatibility.records import read_released
 from tests.fixtures.cli.spellings import EVERYWHERE, FORMS, spell, split_flags
 
 BY_NAME = {command.name: command for command in load_commands()}
@@ -42,7 +42,7 @@ def list_forms(command):
 
 def test_the_spellings_have_every_released_act_and_flag():
     """Otherwise the tests below would miss some."""
-    released = read_released(next(each for each in RECORDS if each.name.endswith("9ba96c1")), "commands")
+    released = read_released("commands")
     with_acts = {
         name.split()[1] for name, traits in released.items() if name.endswith("argument 1") and "choices" in traits
     }

@@ -1,13 +1,11 @@
 """The codes of blocks, and the ids of commands."""
 
-from types import SimpleNamespace
 
 import pytest
 
 from loom.kernel.model import command_ids as ids
 from loom.kernel.model.blocks import BlockCode, make_block, read_code
 from loom.kernel.model.parks import Operator
-from loom.kernel.text.commands import needs_verdicts
 
 RELEASED = {
     "KeyError at a.py:3 in order: 'x'": "error",
@@ -50,9 +48,3 @@ def test_a_question_of_0_5_0_gets_its_code(advice, code):
     assert read_code(make_block(BlockCode.OUTCOME, reason)) == code
 
 
-@pytest.mark.parametrize(("block", "is_verdict"), [("verdict", True), ("error", False), (None, True)])
-def test_only_a_store_of_0_5_0_shows_a_verdict_by_its_words(block, is_verdict):
-    """A user's error may begin with the same words."""
-    failure = SimpleNamespace(block=block, message="the outcome is unknown: no answer")
-
-    assert needs_verdicts(SimpleNamespace(code="blocked", failure=failure)) == is_verdict

@@ -12,7 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.calls import PORT_VERSION
 from loom.kernel.decide import AnyWrite
 from loom.kernel.explain.queries import POLL_SEEN_MS
-from loom.kernel.model.gates import FEATURES, NODE_KEPT_MS, NODE_LIVE_MS
+from loom.kernel.model.gates import FEATURES, NEWEST_RULES, NODE_KEPT_MS, NODE_LIVE_MS
 from loom.kernel.model.heads import Status
 from loom.kernel.store.change import ROWS_KEPT, Write
 from loom.stores.event_store import EventStore, Outbox
@@ -399,8 +399,8 @@ def test_silent_instance_is_ignored_and_later_forgotten():
     """I56: an instance without a heartbeat stops counting after a while, and is forgotten later."""
     harness = StoreHarness()
     heartbeat = c.Heartbeat(instance="old", role="timers", version="0", features=())
-    switch_on = c.SwitchFeature(name="redrives", on=True)
-    harness.do(c.SwitchFeature(name="redrives", on=False))
+    switch_on = c.SwitchFeature(name=NEWEST_RULES, on=True)
+    harness.do(c.SwitchFeature(name=NEWEST_RULES, on=False))
     harness.do(heartbeat)
 
     harness.clock.advance(NODE_LIVE_MS - 1)

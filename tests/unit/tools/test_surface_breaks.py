@@ -14,10 +14,8 @@ import pytest
 import yaml
 
 from tests.compatibility.surface.facts import (
-    apply_changes,
     collect,
     list_breaks,
-    list_changes,
     read_surface,
     write_surface,
 )
@@ -256,12 +254,3 @@ def test_removed_fact_is_listed_without_its_parts(tmp_path: Path) -> None:
     assert compare(PYTHON, "class Client", "class Caller", tmp_path) == ["loom.Client: removed"]
 
 
-def test_a_record_with_only_the_changes_gives_the_whole_surface():
-    """Otherwise a break of a fact that an earlier release has recorded would go unnoticed."""
-    before = {"kept": {"default": 1}, "widened": {"max": 1}, "dropped": {}}
-    after = {"kept": {"default": 1}, "widened": {"max": 2}, "new": {}}
-
-    changes = list_changes(before, after)
-
-    assert "kept" not in changes
-    assert apply_changes(before, changes) == after

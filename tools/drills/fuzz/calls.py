@@ -8,7 +8,7 @@ from typing import Any
 from loom.client.http import timers as t
 from loom.ids import Instant, Sequence
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REDRIVES
+from loom.kernel.model.gates import FEATURES, NEWEST_RULES
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.schedules.firing_plans import plan_firing
 from loom.stores.timer_store import WAKE, ReadTimers, Redrive, Retire, Schedule, TimerKey
@@ -479,7 +479,7 @@ async def _heartbeat(harness: Harness) -> c.Heartbeat:
 
 @makes(c.SwitchFeature)
 async def _switch_feature(harness: Harness) -> c.SwitchFeature:
-    return c.SwitchFeature(name=REDRIVES, on=False)
+    return c.SwitchFeature(name=NEWEST_RULES, on=False)
 
 
 # --- reading ----------------------------------------------------------------------------------------------------------

@@ -11,7 +11,7 @@ from loom.client.values.converter import Packed
 from loom.ids import Credential, ExecutionId, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.gates import FEATURES, REDRIVES
+from loom.kernel.model.gates import FEATURES, NEWEST_RULES
 from loom.kernel.model.heads import ENDED, Status
 from loom.kernel.model.objects import ObjectName, Pointer
 from loom.kernel.model.parks import children_of
@@ -691,7 +691,7 @@ _OFFERS["unset_rollout"] = lambda scenario: iter([c.UnsetRollout(**_queue(scenar
 @_offer
 def switch_feature(scenario: Scenario) -> Iterator[Any]:
     """Switch a feature on that is on already: switching one off would affect every other scenario."""
-    yield c.SwitchFeature(name=REDRIVES, on=True)
+    yield c.SwitchFeature(name=NEWEST_RULES, on=True)
 
 
 @_offer

@@ -13,7 +13,7 @@ from loom.errors import FleetBehind, Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.gates import FEATURES, NEWEST_RULES, SETTLED
 from loom.kernel.model.heads import Node
-from loom.kernel.model.releases import PREVIOUS_REPLAY
+from loom.kernel.model.releases import PREVIOUS_REPLAY, RELEASE
 from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
@@ -112,7 +112,7 @@ async def an_instance_that_sent_a_heartbeat_is_in_the_fleet(harness: Harness) ->
         (second,) = await _nodes(harness, instance)
 
     check_equal(gates, await _read_gates(harness))
-    check_equal((first.role, first.version, first.features), ("conformance", "0.1.0", ()))
+    check_equal((first.role, first.version, first.features), ("conformance", RELEASE, ()))
     check_equal(second.features, (*FEATURES, "of-a-newer-version"))
     check(second.seen_at > first.seen_at, "the time of the last heartbeat is kept")
 

@@ -347,3 +347,14 @@ async def a_replaced_run_leaves_the_list_and_can_be_deleted(harness: Harness) ->
         await harness.store.ask(c.Purge())
     read = await attempt(harness.store.ask(c.ReadValue(namespace=harness.namespace, digest=digest)))
     check(not isinstance(read, LoomError), "the value is kept")
+
+
+@SUITE.case
+async def a_rerun_keeps_the_rules_of_its_log(harness: Harness) -> None:
+    """I56: under newer rules, the replay of the copied events might take another way."""
+    with harness.earlier_rules(4):
+        old = await start_failed(harness)
+
+    new = await make_rerun(old)
+
+    check_equal((await new.head()).replay_rules, 4)

@@ -761,17 +761,14 @@ async def a_backfill_stays_within_the_bounds_but_a_run_by_hand_does_not(harness:
 
 
 @SUITE.case
-async def the_store_keeps_the_end_against_an_older_timers_service(harness: Harness) -> None:
-    """Such a service plans without the bounds."""
+async def a_time_after_the_end_is_refused(harness: Harness) -> None:
+    """The store doesn't rely on the plan of its caller."""
     async with open_minutely(harness) as it:
         first = (await it.show()).upcoming[0]
         unbounded = replace((await it.set_bounds(None, first)).schedule, end_at=None)
         await harness.turn_clock(2 * MINUTE_MS)
 
         await check_refused(Invalid, harness.store.ask(plan_firing(unbounded, Instant(first + MINUTE_MS))))
-        await harness.store.ask(plan_firing(unbounded, first))
-
-        check_equal((await it.outcomes(), (await it.show()).status), (["started"], "ended"))
 
 
 @SUITE.case

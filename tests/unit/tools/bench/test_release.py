@@ -1,6 +1,5 @@
 from tests.compatibility.records import RECORDS, commit_of
-from tests.fixtures.paths import ROOT
-from tools.bench.last_release import COMMITS, VERSION
+from tools.bench.last_release import COMMIT
 from tools.bench.peers.turn import Measured
 from tools.bench.release import Sample, compare
 
@@ -26,12 +25,8 @@ def test_no_version_gains_from_going_first():
     assert control == ["control", "1.00", "0.50 to 2.00", "1.00", "1.00 to 1.00", "2.00", "0.50"]
 
 
-def test_the_releases_are_those_that_the_upgrade_page_lists():
-    """Otherwise the results would name the wrong version."""
-    for version, commit in COMMITS.items():
-        assert f"| {version} | {commit} |" in (ROOT / "docs" / "operate" / "upgrading.md").read_text()
 
 
 def test_the_last_release_is_that_of_the_newest_record():
     """Otherwise the benchmarks would go on comparing with the release before."""
-    assert COMMITS[VERSION].startswith(commit_of(RECORDS[-1]))
+    assert COMMIT.startswith(commit_of(RECORDS[-1]))

@@ -1,1 +1,0 @@
-"loom > database > affectsReadiness": {default: false, types: [boolean]}

@@ -1,2 +1,0 @@
-"client > LOOM_DB_CONNECTIONS": {}
-"client > LOOM_PROXY": {}
