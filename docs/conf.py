@@ -41,8 +41,6 @@ SUBPAGES = {
     "CONTRIBUTING": ["/services/*/RECIPES", "/tests/README", "/tests/*/README", "/tools/README", "/tools/**/README"],
     "ARCHITECTURE": ["/services/*/README", "/shared/*/README", "/docs/adr/*"],
 }
-MOVED = ("access", "failover", "kafka", "operating", "postgres", "proxies", "shards-routing", "tags", "upgrading")
-"""Pages in docs/ that only lead to another page, because messages of earlier releases name them."""
 
 
 def setup(app: Sphinx) -> None:
@@ -57,8 +55,6 @@ def setup(app: Sphinx) -> None:
 
 def add_navigation(app: Sphinx, name: str, source: list[str]) -> None:
     """List the index's pages under their heading or bold label. The build fails for a page that the index lacks."""
-    if name.removeprefix("docs/") in MOVED:
-        source[0] = f"---\norphan: true\n---\n{source[0]}"
     if name in SUBPAGES:
         source[0] += format_toctree(":glob:", *SUBPAGES[name])
     if name != root_doc:

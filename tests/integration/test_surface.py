@@ -62,14 +62,11 @@ def test_surface_of_the_last_release_is_kept(part: str) -> None:
     assert sorted(breaks) == sorted(line for each in BREAKS.values() for line in each.get(part, ()))
 
 
-@pytest.mark.parametrize("name", BREAKS)
-def test_break_has_its_upgrade_step(name: str) -> None:
+def test_each_break_has_its_upgrade_step() -> None:
     """Users only learn of a break from the changelog's newest part."""
     newest = (ROOT / "CHANGELOG.md").read_text("utf-8").split("\n## ")[1]
 
-    assert BREAKS[name]["step"] in " ".join(newest.split())
-
-
+    assert [name for name, each in BREAKS.items() if each["step"] not in " ".join(newest.split())] == []
 
 
 @pytest.mark.parametrize("module", DEFINED_IN)

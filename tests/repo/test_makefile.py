@@ -100,7 +100,7 @@ def test_mentions_of_make_targets_are_found():
     found = list_mentions('`make check tset` and `make drill NAME=strom ARGS="-x"`')
 
     assert found == [("check", False), ("tset", False), ("drill-strom", True)]
-    assert {"check", "drill-storm", "storm"} <= list_targets()
+    assert {"check", "drill-storm"} <= list_targets()
     assert not {"tset", "drill-strom"} & list_targets()
 
 

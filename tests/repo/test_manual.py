@@ -86,17 +86,6 @@ def test_each_page_that_a_message_names_exists():
     assert [(path, place) for path, place in named if not has_place(place)] == []
 
 
-def test_no_message_names_a_page_that_has_moved():
-    """The old path only leads to the new one."""
-    moved = {f"docs/{page.name}" for page in DOCS.glob("*.md")} - {
-        "docs/index.md",
-        "docs/alerts.md",
-        "docs/how-do-i.md",
-    }
-
-    assert [(path, place) for path, place in list_named_places() if place.partition("#")[0] in moved] == []
-
-
 def test_each_page_that_an_earlier_release_names_exists():
     """If you move such a page, leave a page that links to the new one."""
     assert [place for place in NAMED_BY_RELEASES if not has_place(place)] == []

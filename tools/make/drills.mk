@@ -83,7 +83,7 @@ drill-slow: .system-programs .kafka ## Run the tests that are too slow for CI, s
 
 ##@ Versions and installations
 
-drill-upgrade: .postgres .kafka .faketime ## Upgrade from the last release, on SQLite and under load on Postgres with and without services, and check that nothing is lost
+drill-upgrade: .postgres .kafka .faketime ## Upgrade from the last release under load and roll back, upgrade from 0.8.0 with a stop, and check that nothing is lost
 drill-versions: .postgres ## Run Loom with the oldest and newest Python, libraries and agent frameworks; ARGS=--sample runs fewer tests, and ARGS=--short none
 
 drill-windows: .postgres .wine ## Install the wheel in a Python for Windows, and run the quick start, jobs and unit tests under Wine; ARGS="--only quick-start" selects scenes

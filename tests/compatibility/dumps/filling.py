@@ -95,7 +95,7 @@ async def fill_store(store: Any) -> None:
     await _fill_newer_tables(harness)
     await _fill_pauses(harness)
     await store.ask(c.AcquireLeadership(name="dumped", owner="somebody", term=0, ttl_ms=1_000))
-    await store.ask(c.Heartbeat(instance="timers.old", role="timers", version="0.1.0", features=("redrives",)))
+    await store.ask(c.Heartbeat(instance="timers.old", role="timers", version="0.10.0", features=("redrives",)))
 
 
 async def _fill_newer_tables(harness: Harness) -> None:
@@ -170,7 +170,7 @@ async def fill_catalogue(catalogue: Catalogue) -> None:
 async def _fill_pauses(harness: Harness) -> None:
     """Leave a pause that holds a parked execution."""
     held = await harness.start_owned()
-    pause = await harness.store.ask(c.SetPause(namespace=harness.namespace, scope="step", name="ship", force=True))
+    pause = await harness.store.ask(c.SetPause(namespace=harness.namespace, scope="step", name="ship"))
     await harness.store.ask(c.AddHold(**held.as_owner, pause=pause.number))
     await held.park(make_pause_wait(pause.number))
 

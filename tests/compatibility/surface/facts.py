@@ -26,7 +26,6 @@ Facts = Iterator[tuple[str, Traits]]
 Surface = dict[str, Traits]
 
 
-
 def list_breaks(released: Surface, today: Surface) -> list[str]:
     """Return a line for each removal and each narrowing. The parts of a removed fact aren't listed again."""
     breaks = []
@@ -90,10 +89,6 @@ def collect(facts: Facts) -> Surface:
 
 def _is_stated(trait: str, value: Any) -> bool:
     return trait in ("is", "default") or not (value is None or value is False or value == [])
-
-
-
-
 
 
 def write_surface(path: Path, surface: Surface) -> None:

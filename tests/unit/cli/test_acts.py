@@ -1,4 +1,4 @@
-"""Acts, such as `set` in `loom schedule set`, have their own help, and every earlier spelling still works."""
+"""Acts, such as `set` in `loom schedule set`, have their own help, and their flags may stand anywhere."""
 
 import os
 import re
@@ -10,7 +10,6 @@ from loom.errors import Invalid
 from loom_cli.commands import load_commands
 from loom_cli.frame import parsing
 from loom_cli.frame.parsing import parse_words
-from tests.compatibility.records import read_released
 from tests.fixtures.cli.spellings import EVERYWHERE, FORMS, spell, split_flags
 
 BY_NAME = {command.name: command for command in load_commands()}
@@ -40,24 +39,9 @@ def list_forms(command):
     return [form for form in FORMS if form.command == command]
 
 
-def test_the_spellings_have_every_released_act_and_flag():
-    """Otherwise the tests below would miss some."""
-    released = read_released("commands")
-    with_acts = {
-        name.split()[1] for name, traits in released.items() if name.endswith("argument 1") and "choices" in traits
-    }
-
-    assert {form.command for form in FORMS} == with_acts - {"healthcheck"}  # its argument is a service
-    for command in {form.command for form in FORMS}:
-        flags = {name.split()[-1] for name in released if name.startswith(f"loom {command} > -")}
-        acts = released[f"loom {command} > argument 1"]["choices"]
-        assert set(list_flags(*list_forms(command))) >= flags  # the record lacks flags without a default
-        assert sorted(form.act for form in list_forms(command) if form.act) == acts
-
-
 @pytest.mark.exhaustive(every=5)
 @each_form
-def test_every_released_spelling_means_the_same(form, one_parser):
+def test_every_spelling_means_the_same(form, one_parser):
     """A flag may stand anywhere and have `=`, the default act may be missing, and `--` may come before the act."""
     command = BY_NAME[form.command]
     run = next((act.run for act in command.acts if act.name == form.act), command.run)

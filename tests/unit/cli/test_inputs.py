@@ -12,10 +12,9 @@ import pytest
 import loom
 from loom.buckets.folder import Folder
 from loom.client.values.storage import INLINE_BYTES, Values
-from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.parks import Message, MessageWait
-from loom.kernel.model.raw_json import RawJson, encode
+from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.store_limits import Limits
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
@@ -103,23 +102,6 @@ def test_a_parameter_that_is_text_gets_what_was_typed(shell, line, expected):
     status, result = run_virtually(run)
 
     assert (status, result.document) == ("completed", expected)
-
-
-async def test_an_event_store_without_notes_on_types_gets_the_values_alone(shell, monkeypatch):
-    """That of the last release rejects the member."""
-    ask = shell.store.ask
-
-    async def ask_older(call):
-        if '"types"' in encode(call):
-            raise Invalid("types: Unexpected keyword argument")
-        return await ask(call)
-
-    monkeypatch.setattr(shell.store, "ask", ask_older)
-
-    await shell("start", "order", "17", "--id", "o-1")
-    await shell("send", "o-2", "paid", "5", "--start", "order", "--arg", "18")
-
-    assert [await read_input(shell, id) for id in ("o-1", "o-2")] == [[17], [18]]
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])

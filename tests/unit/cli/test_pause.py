@@ -7,17 +7,13 @@ import pytest
 import loom
 from loom.client import flow_control
 from loom.clock import ManualClock
-from loom.errors import Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.parks import PAUSE, make_pause_wait
 from loom.kernel.text.times import show_second
 from loom.stores.memory import MemoryEventStore
 from loom_conformance import Subject
-from loom_conformance.flow import poll
 from loom_conformance.harness import WORKFLOW, Harness, event
 from loom_conformance.waits import timer
-from tests.fixtures.cli.in_process import run_command
-from tests.fixtures.doubles.store_stub import StoreStub
 
 STEP = "0/ship/0"
 FAILURE = {"type": "ConnectionError", "message": "down"}
@@ -113,19 +109,6 @@ async def test_a_pause_warns_of_an_unknown_name_and_names_the_schedules(shell, s
     assert unknown.exit == 0
 
 
-async def test_a_pause_fails_beside_an_old_worker_unless_it_is_forced(shell, store_harness):
-    """`needs` then names the worker."""
-    await poll(store_harness, replay=10)
-
-    refused = await shell("pause", "--step", "ship")
-    forced = await shell("pause", "--step", "ship", "--force")
-
-    assert refused.exit != 0
-    assert "too old" in refused.err
-    assert forced.exit == 0
-    assert "workers ignore the pauses" in (await shell("needs")).out
-
-
 @pytest.mark.parametrize(
     ("words", "problem"),
     [
@@ -202,16 +185,3 @@ async def test_a_repeat_for_a_workflow_reaches_each_waiting_retry(shell, store_h
 
     assert [(await each.log())[-1].payload.parse()["step"] for each in waiting] == ["ship", "ship"]
     assert (await sleeping.head()).status == "parked"
-
-
-async def test_the_list_works_with_a_server_that_always_counts_ended_executions(shell):
-    """A server of 0.8.0 refuses the member."""
-
-    async def list_pauses(call):
-        if call.without_ended:
-            raise Invalid("'without_ended' is not a query parameter of this call")
-        return await shell.store.ask(call)
-
-    await shell.store.ask(c.SetPause(namespace="default", scope="step", name="ship"))
-
-    assert "step ship" in await run_command(StoreStub(shell.store, list_pauses=list_pauses), "pause")

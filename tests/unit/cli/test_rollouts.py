@@ -8,6 +8,7 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.rollouts import moves
 from loom.kernel.store.digests import is_in_share
 from loom.outbox.table import Entry
@@ -15,7 +16,7 @@ from loom.testing import Loom, run_virtually
 from loom.worker.replay import arguments, children
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.mutants.rewriting import rewrite_in_place
-from tests.fixtures.sdk.deploys import is_block, load, run_until_idle, turn_off
+from tests.fixtures.sdk.deploys import is_block, load, run_until_idle
 from tests.fixtures.sdk.scenes import scene
 from tests.fixtures.sdk.values import read_end
 
@@ -119,21 +120,20 @@ async def test_a_message_and_a_next_run_follow_with_the_function(env):
         assert await env.client.result(id) == "v1"
 
 
-async def withdraw(env, before, after, gate_off=None):
+async def withdraw(env, before, after, rules=REPLAY):
     """Begin an order with one release, and end it with the other."""
-    if gate_off:
-        turn_off(env, gate_off)
+    env.memory.rows.replay_rules = rules
     execution = await env.client.start(before.order, 1)
     await run_until_idle(env, *before.work)
     env.work(*after.work)
     return await read_end(env, execution)
 
 
-@pytest.mark.parametrize("gate_off", [None, "replay-10", "replay-4"])
-def test_a_parent_replays_with_another_version_of_its_child(gate_off):
-    assert play(withdraw, release("2"), release("1"), gate_off) == "v2"
-    assert play(withdraw, release("1", follows=False), release("2"), gate_off) == "v1"
-    assert is_block(play(withdraw, release("2"), release("1", follows=False), gate_off), "follows_rollout=True")
+@pytest.mark.parametrize("rules", [REPLAY, 9, 3])
+def test_a_parent_replays_with_another_version_of_its_child(rules):
+    assert play(withdraw, release("2"), release("1"), rules) == "v2"
+    assert play(withdraw, release("1", follows=False), release("2"), rules) == "v1"
+    assert is_block(play(withdraw, release("2"), release("1", follows=False), rules), "follows_rollout=True")
 
 
 def test_another_input_of_the_child_still_blocks():
@@ -288,7 +288,7 @@ async def test_a_worker_drops_a_moved_time_that_is_too_late(env):
 
 @pytest.mark.parametrize("follows", [True, False])
 @scene
-async def test_a_row_of_the_outbox_has_the_mark_where_an_older_relay_ignores_it(env, follows):
+async def test_a_row_of_the_outbox_keeps_the_mark(env, follows):
     outgoing, invoice = env.client._outgoing, release("2", follows=follows).invoice
     start = await outgoing.build_start(invoice, (1,), {})
     send = await outgoing.build_send("i", "paid", None, key=None, id=None, start=invoice, args=(1,))
@@ -297,5 +297,15 @@ async def test_a_row_of_the_outbox_has_the_mark_where_an_older_relay_ignores_it(
     for call in (start, send):
         row = Entry(call, ()).encode()
 
-        assert "follows_rollout" not in row.call
         assert Entry.decode(row).call == call
+
+
+@scene
+async def test_a_row_that_an_earlier_release_has_written_keeps_the_mark(env):
+    """Up to 0.10.0, a newline after the call stood for the mark. Such rows may still wait in users' databases."""
+    outgoing, invoice = env.client._outgoing, release("2", follows=False).invoice
+    start = Entry(await outgoing.build_start(invoice, (1,), {}), ()).encode()
+    send = Entry(await outgoing.build_send("i", "paid", None, key=None, id=None, start=invoice, args=(1,)), ()).encode()
+
+    assert Entry.decode(start._replace(call=f"{start.call}\n")).call.follows_rollout
+    assert Entry.decode(send._replace(call=f"{send.call}\n")).call.start.follows_rollout

@@ -11,7 +11,7 @@ import pytest
 
 import loom
 from loom.client import cancels
-from loom.errors import NO_ROUTE, IllegalTransition, NotFound
+from loom.errors import IllegalTransition
 from loom.kernel import calls as c
 from loom.kernel.explain import upcoming
 from loom.kernel.model.times import LAST
@@ -58,11 +58,6 @@ def list_open(shell):
     return sorted(
         head.execution_id for head in shell.store.rows.heads.values() if not head.ended and not head.cancel_seq
     )
-
-
-async def refuse_route(call):
-    """Respond as a store that lacks the call."""
-    raise NotFound(NO_ROUTE)
 
 
 @loom.step(name="grüße", retry=loom.Retry(5, initial=3600, cap=3600, jitter=False))
@@ -214,14 +209,6 @@ async def test_a_cancel_of_running_executions_leaves_the_backlog(shell):
     assert list_open(shell) == ["n0"]
 
 
-async def test_an_older_store_gets_a_cancel_for_each_execution(shell):
-    """The commands that it lacks name the remedy."""
-    await start_many(shell, 3)
-
-    assert "3 of 3 executions" in (await run_over(shell.store, *CANCEL, cancel_unbegun=refuse_route)).err
-    assert "upgrade it" in (await run_over(shell.store, "run-now", "n0", run_now=refuse_route)).err
-
-
 def test_an_interrupted_cancel_has_shown_its_progress_and_a_second_one_finishes(monkeypatch):
     """In a file. The total is a lower bound until all pages are listed."""
     monkeypatch.setattr(cancels, "PAGE", 4)
@@ -296,12 +283,6 @@ async def test_the_advice_of_needs_reruns_one_cause(shell):
             test_a_cancel_spares_what_is_started_after_the_command,
         ),
         (cancels.cancel_unbegun, "(wanted or OPEN)", "OPEN", test_a_cancel_of_running_executions_leaves_the_backlog),
-        (
-            cancels.cancel_unbegun,
-            "not lacks_route(error)",
-            "True",
-            test_an_older_store_gets_a_cancel_for_each_execution,
-        ),
         (plans._list_failed, "cause=args.cause, ", "", test_the_advice_of_needs_reruns_one_cause),
     ],
 )

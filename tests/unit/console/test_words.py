@@ -225,5 +225,5 @@ async def test_the_first_page_counts_a_job_with_a_queue_once(env):
 
     others = (await env.memory.ask(c.ListNeeds())).others
 
-    assert "1 running or next in a queue" in others
+    assert "1 running or queued" in others
     assert "waiting for children" not in others

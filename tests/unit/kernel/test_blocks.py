@@ -1,6 +1,5 @@
 """The codes of blocks, and the ids of commands."""
 
-
 import pytest
 
 from loom.kernel.model import command_ids as ids
@@ -46,5 +45,3 @@ def test_a_question_of_0_5_0_gets_its_code(advice, code):
     reason = f"step 0/x/0 is new to an item that had finished in the old run: {advice}"
 
     assert read_code(make_block(BlockCode.OUTCOME, reason)) == code
-
-

@@ -1,4 +1,4 @@
-"""Upgrade from a release to today's version, on SQLite, for jobs on Postgres, and for the services."""
+"""Upgrade from the last release on SQLite, for jobs on Postgres and for the services, and from 0.8.0 with a stop."""
 
 from __future__ import annotations
 
@@ -14,7 +14,9 @@ from tools.drills.upgrade.course import upgrade
 from tools.drills.upgrade.folder import upgrade_folder
 from tools.drills.upgrade.jobs import upgrade_jobs
 from tools.drills.upgrade.releases import NoRelease, extract_release
+from tools.drills.upgrade.stop import upgrade_with_stop
 
+EARLIER = "60b99185"  # 0.8.0, the newest release whose workers the store can tell from those of the last one
 SHOWN = 10
 _BEGAN = time.monotonic()
 
@@ -26,27 +28,27 @@ def say(text: str) -> None:
 
 def main() -> int:
     """Return 0 if nothing failed or was lost and the negative controls worked, 2 without the release."""
-    parser = ArgumentParser(prog="make drill NAME=upgrade")
-    newest = commit_of(RECORDS[-1])
-    parser.add_argument("revision", nargs="?", default=newest, help=f"tag or commit of the release (default: {newest})")
-    revision = parser.parse_args().revision
+    ArgumentParser(prog="make drill NAME=upgrade", description=__doc__).parse_args()
     folder = Path(tempfile.mkdtemp(prefix="loom-upgrade-"))
     try:
-        release = extract_release(revision, folder / "release")
+        release = extract_release(commit_of(RECORDS[-1]), folder / "release")
+        earlier = extract_release(EARLIER, folder / "earlier")
     except NoRelease as why:
         print(why, file=sys.stderr)
         return 2
     print(f"Upgrading from {release.name}. The logs are in {folder}")
-    for store in ("sqlite", "jobs", "postgres"):
+    for store in ("sqlite", "jobs", "stop", "postgres"):
         (folder / store).mkdir()
 
     faults = upgrade_folder(release, folder / "sqlite", say)
     print(*(f"  {line}" for line in faults[:SHOWN]), f"SQLite: failed {len(faults)}", sep="\n")
 
-    if release.has_web_processes:
-        of_jobs = upgrade_jobs(release, folder / "jobs", say)
-        print(f"Jobs on Postgres:\n{of_jobs}")
-        faults += [*of_jobs.violations, *of_jobs.missing]
+    of_jobs = upgrade_jobs(release, folder / "jobs", say)
+    print(f"Jobs on Postgres:\n{of_jobs}")
+    of_stop = upgrade_with_stop(earlier, folder / "stop", say)
+    print(f"From 0.8.0, with a stop:\n{of_stop}")
+    for each in (of_jobs, of_stop):
+        faults += [*each.violations, *each.missing]
 
     findings = upgrade(release, folder / "postgres", say)
     print(f"Postgres:\n{findings}")

@@ -15,6 +15,7 @@ from dataclasses import replace
 from pathlib import Path
 from random import Random
 
+from loom.kernel.model.gates import NEWEST_RULES
 from tests.compatibility.scene.comparing import compare
 from tests.compatibility.scene.place import SETTINGS, Place
 from tests.compatibility.scene.scenes import finish, list_staged
@@ -190,6 +191,8 @@ class Upgrade:
         await self._stop(old_store)
         await self._see_crossed("old", "running both versions on today's event store")
 
+        # The release's workers come back to finish their scenes, as after a rollback.
+        keep_gate_off(self._place(STAGED[0]))
         await self._stop(*old_services, self._old)
         await self._see_finished("running only today's version")
         await self._stage(STAGED[2])
@@ -261,6 +264,11 @@ class Upgrade:
     def _count_crossed(self, operations: Sequence[Operation], worker: str) -> int:
         own = [one for one in operations if one.client.startswith(worker) and one.end == "ok"]
         return sum(one.ended_at in self._crossed[worker] for one in own)
+
+
+def keep_gate_off(place: Place) -> None:
+    """Turn the new gate off, so that it doesn't turn on by itself when the clock moves."""
+    place.request("PUT", f"/v1/features/{NEWEST_RULES}", {"on": False}).raise_for_status()
 
 
 def is_started(place: Place, id: str) -> bool:

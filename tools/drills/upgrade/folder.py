@@ -14,6 +14,7 @@ from tests.compatibility.scene.scenes import list_staged
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.postgres import running_postgres
 from tools.drills.upgrade.clocks import AHEAD_S, SOON_S, shift_clock
+from tools.drills.upgrade.course import keep_gate_off
 from tools.drills.upgrade.releases import Release
 
 
@@ -28,6 +29,7 @@ def upgrade_folder(release: Release, folder: Path, say: Callable[[str], None]) -
 
         say("comparing them on today's loom dev, and staging them again")
         with _served(folder, application) as place:
+            keep_gate_off(place)
             faults = [line for each in list_staged(place) for line in compare(each)]
             release.stage(replace(place, namespace="upgraded"), SOON_S)
 

@@ -1,4 +1,4 @@
-"""An upgrade of jobs on Postgres under load, without services or Kafka, as the upgrade page has it."""
+"""An upgrade of jobs on Postgres under load and its rollback, without services or Kafka, as the upgrade page has it."""
 
 from __future__ import annotations
 
@@ -9,10 +9,13 @@ from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
 
-from loom.kernel.model.replay_rules import REPLAY
+import loom
+from loom.kernel import calls as c
+from loom.kernel.model.gates import NEWEST_RULES, QUIET_MS
 from tests.fixtures.cli.processes import environ
-from tests.fixtures.postgres import running_postgres
+from tests.fixtures.postgres import Postgres, running_postgres
 from tools.drills.findings import Findings
+from tools.drills.upgrade.clocks import advance_database
 from tools.drills.upgrade.course import list_faults
 from tools.drills.upgrade.jobs_program import ACCEPTED, DONE
 from tools.drills.upgrade.releases import Release
@@ -28,7 +31,7 @@ PAIRS = [(web, worker) for web in ("old-web", "new-web") for worker in ("old-wor
 def upgrade_jobs(release: Release, folder: Path, say: Callable[[str], None]) -> Findings:
     """Run the course on a database of its own. The logs and ledgers are in `folder`."""
     with running_postgres() as server:
-        course = _Upgrade(release, folder, server.database_url(asyncio.run(server.create_database())), say)
+        course = _Upgrade(release, folder, server, say)
         try:
             asyncio.run(course.go_through())
         except TimeoutError as error:
@@ -41,10 +44,12 @@ def upgrade_jobs(release: Release, folder: Path, say: Callable[[str], None]) -> 
 class _Upgrade:
     """Web processes and workers on one database. A process whose name begins with `old` runs the release."""
 
-    def __init__(self, release: Release, folder: Path, url: str, say: Callable[[str], None]) -> None:
+    def __init__(self, release: Release, folder: Path, server: Postgres, say: Callable[[str], None]) -> None:
         self._release = release
         self._folder = folder
-        self._url = url
+        self._server = server
+        self._database = asyncio.run(server.create_database())
+        self._url = server.database_url(self._database)
         self._say = say
         self._running: dict[str, subprocess.Popen[bytes]] = {}
         self.violations: list[str] = []
@@ -70,12 +75,27 @@ class _Upgrade:
         await self._stop("old-worker")
         await self._see("running without the release's worker, which has led", old_to_new, new_to_new)
         await self._stop("old-web")
-        await self._await("turning on the newest gate", self._turn_gate_on)
         await self._see("running only today's version", new_to_new)
 
+        # The clock may only jump while nothing runs, or leases would expire.
         await self._stop("new-web")
-        await self._await("finishing the accepted jobs", lambda: not self._list_lost())
+        await self._finish_jobs()
+        if await self._is_gate_on():
+            self.violations.append("the gate was on just after the release's last process had stopped")
+        self._say("moving the clock, and waiting for the gate to turn on by itself")
+        await advance_database(self._server, self._database, QUIET_MS // 1000)
+        await self._await("turning on the gate", self._is_gate_on)
+
+        self._start("old-web", PROGRAM)
+        await self._see("rolling back only the application, with the gate on", old_to_new)
+
+        await self._run("new-features", "features", "off", NEWEST_RULES)
+        self._start("old-worker", *LOOM, "run", PROGRAM)
+        await self._see("rolling back the workers, too", old_to_old)
+        await self._stop("old-web")
+        await self._finish_jobs()
         await self._stop("new-worker")
+        await self._stop("old-worker")
 
     def check_ledgers(self) -> Findings:
         """Each accepted job must have run once. No process is killed, so nothing may repeat."""
@@ -120,10 +140,12 @@ class _Upgrade:
         self._running[name].terminate()
         await self._expect_success(name)
 
-    async def _turn_gate_on(self) -> bool:
-        """The command refuses while the last heartbeat of an old process still counts."""
-        self._start("new-features", *LOOM, "features", "on", f"replay-{REPLAY}")
-        return await self._wait_for_exit("new-features") == 0
+    async def _finish_jobs(self) -> None:
+        await self._await("finishing the accepted jobs", lambda: not self._list_lost())
+
+    async def _is_gate_on(self) -> bool:
+        async with loom.Client(self._url) as client:
+            return NEWEST_RULES in (await client.store.ask(c.ReadStore())).features
 
     async def _see(self, phase: str, *pairs: tuple[str, str]) -> None:
         self._say(phase)

@@ -6,6 +6,7 @@ UPGRADE_NAME names the process. Both ledgers are in the current folder.
 import os
 import signal
 import threading
+import time
 from itertools import count
 from pathlib import Path
 
@@ -30,7 +31,7 @@ def enqueue_until_stopped(name: str) -> None:
     """Every tenth job has a delay, so that it needs the timers of the leader."""
     stopped = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stopped.set())
-    for number in count():
+    for number in count(time.time_ns()):  # a process that starts again must not repeat a number
         job = mail if number % 10 else mail.options(delay=1)
         job.enqueue(name, number)
         _note(ACCEPTED, f"{name} {number}")

@@ -42,10 +42,11 @@ class Release:
 
     @property
     def storm_worker(self) -> dict[str, str]:
-        """The `python_path` and the `module` of its worker for storms. The first release has it among its tests."""
-        in_tests = (self.folder / "tests/storm").exists()
-        root, module = (self.folder / "tests", "storm") if in_tests else (self.folder, "tools.drills.storm")
-        return {"python_path": os.pathsep.join([str(root), self.python_path]), "module": f"{module}.worker"}
+        """The `python_path` and the `module` of its worker for storms."""
+        return {
+            "python_path": os.pathsep.join([str(self.folder), self.python_path]),
+            "module": "tools.drills.storm.worker",
+        }
 
     @property
     def start_function(self) -> str:
@@ -53,11 +54,6 @@ class Release:
         files = self.folder.glob("services/event-store/src/**/functions/*.sql")
         defined = re.findall(r"FUNCTION event_store\.start_v(\d+)\(", "".join(path.read_text() for path in files))
         return f"start_v{max(map(int, defined))}"
-
-    @property
-    def has_web_processes(self) -> bool:
-        """Whether its jobs have `enqueue`, which works with the URL of a Postgres database."""
-        return (self.folder / "shared/sdk/src/loom/client/enqueuing.py").exists()
 
     def run(self, *words: str) -> str:
         """Run Python with the release's packages, and return what it printed. Raises ReleaseFailed."""

@@ -34,7 +34,7 @@ _OF_CONNECTION = frozenset(
     b"connection keep-alive te trailer transfer-encoding upgrade expect content-length accept-encoding".split()
 )
 _NOT_SENT = _OF_CONNECTION | {b"host", b"origin", b"sec-fetch-site", b"proxy-authorization"}
-_NOT_RETURNED = _OF_CONNECTION | {b"content-encoding", b"server", b"date"}
+_NOT_RETURNED = _OF_CONNECTION | {b"content-encoding", b"server", b"date", b"loom-version"}
 _STREAMS = ("text/event-stream", "application/x-ndjson")
 
 

@@ -100,11 +100,12 @@ class _Responses(Response):
         self._requests = requests
         self._lines: list[str] = []
         self._has_lines = asyncio.Event()
+        self.raw_headers = list(_HEADERS)
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         tasks = [asyncio.create_task(self._make(number, request)) for number, request in enumerate(self._requests)]
         await self._has_lines.wait()  # headers alone would wake the client for nothing
-        await send({"type": "http.response.start", "status": 200, "headers": _HEADERS})
+        await send({"type": "http.response.start", "status": 200, "headers": self.raw_headers})
         left = len(tasks)
         while left:
             await self._has_lines.wait()
