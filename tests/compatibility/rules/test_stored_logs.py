@@ -23,16 +23,6 @@ OF_FLAGS = before_4.SCENES | before_7.SCENES | before_8.SCENES | before_9.SCENES
 SCENES = OF_FLAGS | without_flags.SCENES
 FLAGS = {each.name for each in fields(ReplayRules) if each.metadata}
 
-NEEDED_BY_NO_LOG = {
-    *("digests_inputs", "marks_cleanups", "records_zones", "blocks_begun_maps", "renews_with_appends"),
-    *("calls_approved_once", "narrows_repeats", "counts_items", "expires_after_moves", "tables_notes"),
-    *("blocks_after_quit", "blocks_after_exit"),
-}
-PARTS_OF_OTHER_FLAGS = {
-    *("writes_later", "takes_early_inputs", "records_defaults", "compares_fields", "codes_everything"),
-    *("keeps_doubts", "records_waits", "defers_payments", "lists_kept"),
-}
-
 make_adapter = cache(TypeAdapter)
 
 
@@ -59,16 +49,9 @@ def test_a_stored_log_goes_wrong_under_its_flag(flag):
     assert (status, result, LEDGER) != (scene.status, scene.result, scene.ledger)
 
 
-@pytest.mark.parametrize("name", without_flags.SCENES)
-def test_a_stored_log_finishes_under_the_flags_that_no_log_needs(name):
-    """So these flags can be deleted."""
-    with force(*NEEDED_BY_NO_LOG):
-        test_a_stored_log_finishes(name)
-
-
 def test_each_flag_has_a_stored_log():
     """A fix that no stored log notices needs no flag, and should also reach the executions under way."""
-    assert set(OF_FLAGS) == FLAGS - NEEDED_BY_NO_LOG - PARTS_OF_OTHER_FLAGS
+    assert set(OF_FLAGS) == FLAGS
 
 
 def test_each_stored_log_has_a_scene():
@@ -119,11 +102,10 @@ def read_row(kind, members):
 
 
 @contextmanager
-def force(*flags):
-    """Turn the flags on in the rules of all logs, as if their earlier branches were deleted."""
+def force(flag):
+    """Turn the flag on in the rules of all logs, as if its earlier branches were deleted."""
     for number in range(1, REPLAY + 1):
-        for flag in flags:
-            object.__setattr__(rules_of(number), flag, True)  # every module gets these cached objects
+        object.__setattr__(rules_of(number), flag, True)  # every module gets these cached objects
     try:
         yield
     finally:

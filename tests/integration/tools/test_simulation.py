@@ -31,7 +31,7 @@ from tools.drills.simulation.upgrades import EARLIER
 
 pytestmark = pytest.mark.exhaustive
 
-UPGRADES = (95, 268, 455, 324, 102, 44, 57, 52, 103)
+UPGRADES = (95, 268, 455, 324, 102, 44, 57, 52, 103, 75)
 SEEDS = sorted(
     {
         *range(10),
@@ -77,7 +77,7 @@ def test_laws_hold(seed):
 
 @pytest.mark.parametrize("rules", EARLIER)
 def test_each_earlier_set_of_rules_runs_undos_beside_the_newest(rules):
-    """The gates are turned on between two orders, and a cancel undoes both."""
+    """The upgrade comes between two orders, and a cancel undoes both."""
     start = Start((Step(undo=""), Sleep(40)))
     trial = play(Story((start, stories.TurnOn(), start, Cancel(None, after=3)), rules=rules))
 

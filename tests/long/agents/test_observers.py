@@ -9,8 +9,6 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 import pytest
 
 import loom
-from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_9
 from tests.fixtures.cli.processes import loom_dev
 from tests.fixtures.doubles.mock_provider import MockProvider, Say
 from tests.fixtures.paths import ROOT
@@ -110,21 +108,3 @@ async def test_agents_complete_while_observers_come_and_go(site):
     assert any("envelope" in path for path in site.intake.paths), "Sentry has reported nothing"
     assert any("traces" in path for path in site.intake.paths), "Datadog has reported nothing"
     assert not any("telemetry" in path or "config" in path for path in site.intake.paths)
-
-
-@pytest.mark.timeout(900)
-async def test_older_logs_keep_their_ids_and_name_the_observer(site):
-    """LangChain's handlers run without tasks, so only PydanticAI's ids shift. It goes on without the observer."""
-    await site.client.store.ask(c.SwitchFeature(name=REPLAY_9, on=False))
-    await site.start("old")
-    await site.wake("none")
-
-    await site.wake("sentry")
-    ((id, reason),) = (await site.list_blocks()).items()
-    assert (id, "an observer such as Sentry may have shifted" in reason) == ("pydantic-ai-openai.old", True)
-    await site.client.resume(id)
-    await site.wake("none")
-    await site.wake("none")
-
-    for id in site.ids:
-        await site.check_finished(id)

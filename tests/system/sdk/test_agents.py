@@ -24,7 +24,6 @@ import loom
 from loom.agents import pydantic_ai as adapter
 from loom.agents.pydantic_ai import LoomDurability, read_text
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_2, REPLAY_3
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.text import tracebacks
 from loom.testing import Loom, run_virtually
@@ -230,15 +229,15 @@ def test_only_a_clear_answer_denies_a_call_and_late_readers_get_the_text():
     assert run_virtually(scenario) == ["your train to Rome is booked"]
 
 
-@pytest.mark.parametrize("features", [(), (REPLAY_2,), (REPLAY_2, REPLAY_3)])
-def test_an_agent_that_the_last_release_began_finishes_as_it_did_there(features):
+@pytest.mark.parametrize("rules", [1, 2, 3])
+def test_an_agent_that_the_last_release_began_finishes_as_it_did_there(rules):
     """Under replay rules 1 to 3 a tool may change `deps`, and neither usage nor aliases are recorded."""
     lines = Path(released_agent.__file__).with_suffix(".jsonl").read_text().splitlines()
     recorded = [json.loads(line) for line in lines]
 
     async def scenario() -> list[Any]:
         async with Loom() as env:
-            env.memory.rows.features_on = features
+            env.memory.rows.replay_rules = rules
             env.work(released_agent.shop)
             execution = await env.client.start(released_agent.shop.options(id="agent"))
             await env.until("agent", "parked", "blocked")

@@ -16,7 +16,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from loom.kernel.model.events import Event
-from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_2
+from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import run_virtually
 from loom.worker.replay import child_waits
 from tests.fixtures.sdk.programs import (
@@ -119,7 +119,7 @@ def test_workflow_has_the_same_result_after_a_crash_at_any_write(part: int, prog
             check_paid_once(played)
 
 
-OLD = (REDRIVES, REPLAY_2)
+OLD = 2
 LATE_RACE = [  # after a cancel, the last branch begins a race in the turn in which the function returns
     [("timed child", 3), ("child", "b"), ("call", "b")],
     [("call", "a"), ("failing",)],
@@ -127,13 +127,13 @@ LATE_RACE = [  # after a cancel, the last branch begins a race in the turn in wh
 ]
 
 
-def check_others_at_every_write(program: list[Op], features: tuple[str, ...]) -> None:
+def check_others_at_every_write(program: list[Op], rules: int) -> None:
     """Write a cancel request or an audit event before each of the owner's writes, and check every replay."""
-    writes = run_virtually(lambda: play(program, seed=1, features=features)).store.writes
+    writes = run_virtually(lambda: play(program, seed=1, rules=rules)).store.writes
 
     for at in range(1, writes + 1):
         for act in ("cancel", "annotate"):
-            played = run_virtually(lambda at=at, act=act: play(program, seed=2, at=at, act=act, features=features))
+            played = run_virtually(lambda at=at, act=act: play(program, seed=2, at=at, act=act, rules=rules))
             check_replay(program, played)
 
 
@@ -143,12 +143,12 @@ def check_others_at_every_write(program: list[Op], features: tuple[str, ...]) ->
 @given(program=programs)
 def test_foreign_events_at_any_position_do_not_change_the_replay(part: int, program: list[Op]):
     """Loop rule 2: a workflow sees a cancel request where its owner recorded having seen it."""
-    check_others_at_every_write(program, FEATURES)
+    check_others_at_every_write(program, REPLAY)
 
 
 def test_a_race_that_begins_as_the_function_returns_replays():
     """Loop rule 2: random programs rarely have this shape."""
-    check_others_at_every_write([("as_completed", LATE_RACE), ("ours", 4), ("sleep", 46)], FEATURES)
+    check_others_at_every_write([("as_completed", LATE_RACE), ("ours", 4), ("sleep", 46)], REPLAY)
 
 
 @settings(LAWS, max_examples=2)

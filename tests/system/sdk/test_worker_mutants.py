@@ -12,7 +12,7 @@ import loom
 from loom.client.values import plain
 from loom.errors import ExecutionFailed, NonDeterminism
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES
+from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import run_virtually
 from loom.worker import runner
 from loom.worker import steps as step_module
@@ -47,13 +47,13 @@ RACE: list[Op] = [("gather", [[("step", "a"), ("step", "b")], [("step", "a")], [
 Patch = Callable[[pytest.MonkeyPatch], None]
 
 
-def check_race(at: int = 0, act: str = "", features: tuple[str, ...] = FEATURES) -> None:
-    laws.check_replay(RACE, run_virtually(lambda: play(RACE, seed=5, at=at, act=act, features=features)))
+def check_race(at: int = 0, act: str = "", rules: int = REPLAY) -> None:
+    laws.check_replay(RACE, run_virtually(lambda: play(RACE, seed=5, at=at, act=act, rules=rules)))
 
 
-def check_race_with_a_cancel_at_every_write(features: tuple[str, ...] = FEATURES) -> None:
+def check_race_with_a_cancel_at_every_write(rules: int = REPLAY) -> None:
     for at in range(1, 12):
-        check_race(at, "cancel", features)
+        check_race(at, "cancel", rules)
 
 
 def check_old_race_with_a_cancel_at_every_write() -> None:

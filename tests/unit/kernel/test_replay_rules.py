@@ -10,19 +10,17 @@ from loom.kernel.model.replay_rules import REPLAY, rules_of
 ADDED = {
     1: "",
     2: "numbers_child_keys",
-    3: "hears_cancels writes_later gathers_one_by_one",
-    4: "keeps_types records_defaults compares_fields codes_everything",
+    3: "hears_cancels gathers_one_by_one",
+    4: "keeps_types",
     5: "",
     6: "",
-    7: "reads_base64 tolerates_data digests_inputs stops_children finishes_cleanups marks_cleanups records_zones "
-    "blocks_begun_maps",
-    8: "keeps_debts renews_with_appends ends_in_order binds_arguments calls_approved_once",
-    9: "narrows_repeats "
-    "keeps_doubts lists_iterables follows_names converts_libraries records_waits lists_kept numbers_agents "
-    "defers_payments counts_items",
-    10: "expires_after_moves tables_notes blocks_after_quit",
-    11: "reads_late_time blocks_after_exit takes_early_inputs",
+    7: "reads_base64 tolerates_data stops_children finishes_cleanups",
+    8: "keeps_debts ends_in_order binds_arguments",
+    9: "lists_iterables follows_names converts_libraries numbers_agents renews_cleanups",
+    10: "",
+    11: "reads_late_time",
     12: "forgets_cancels marks_cleanup_tasks",
+    13: "",
 }
 
 

@@ -8,13 +8,9 @@ from collections import Counter
 import pytest
 
 import loom
-from loom.errors import NotFound
 from loom.flow import Limit
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FLOW_CONTROL
-from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
-from loom.worker.runner import IncompatibleStore
 from tests.fixtures.sdk.virtually import virtually
 
 
@@ -105,26 +101,6 @@ async def test_a_worker_warns_once_that_limits_need_a_group(env, caplog):
         await executions[-1].result()
 
     assert [text.split()[0] for text in caplog.messages if "has no group" in text] == [executions[1].id]
-
-
-class OlderStore(MemoryEventStore):
-    """A store without the route for declarations."""
-
-    async def ask(self, call):
-        if isinstance(call, c.DeclareLimits):
-            raise NotFound("there is no such resource")
-        return await super().ask(call)
-
-
-@pytest.mark.parametrize(("store", "remedy"), [(OlderStore, "upgrade it"), (MemoryEventStore, "loom features on")])
-async def test_worker_with_limits_refuses_a_store_that_would_ignore_them(store, remedy):
-    """It never polls."""
-    store = store()
-    await store.ask(c.SwitchFeature(name=FLOW_CONTROL, on=False))
-
-    with pytest.raises(IncompatibleStore, match=remedy):
-        await loom.Worker(store, [limited]).run()
-    assert not store.rows.polls
 
 
 @pytest.mark.parametrize(

@@ -13,7 +13,6 @@ import loom
 from loom.errors import Refused
 from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind
-from loom.worker.event_log.gates import REFRESH_S
 from tools.drills.simulation.ledger import CLERK, Entry, Ledger
 from tools.drills.simulation.store import WatchedStore
 from tools.drills.simulation.stories import KillWorker, Mishap
@@ -82,8 +81,7 @@ class Clerk:
 
     async def run(self, client: loom.Client, deploy: Callable[[], None]) -> None:
         """Send all bills before the clerk begins, and wait for its end."""
-        deploy()  # so that no worker is about to be killed, and each knows the gates
-        await asyncio.sleep(REFRESH_S + 1)
+        deploy()  # so that no worker is about to be killed
         await client.start(loom.workflow_ref(f"{CLERK}@0").options(id=CLERK, delay=5), "")
         for number in range(BILLS):
             await client.send(CLERK, "bill", f"bill{number}", id=f"bill{number}")

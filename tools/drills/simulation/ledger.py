@@ -72,11 +72,11 @@ class Diary:
 
 @dataclass(eq=False)
 class Run:
-    """A run with all its events, also after its deletion. `id` and `gates`: those that it began with."""
+    """A run with all its events, also after its deletion. `id` and `first_rules`: those of its beginning."""
 
     id: str
     head: Head
-    gates: tuple[str, ...]
+    first_rules: int
     events: list[Event] = field(default_factory=list)
     diary: Diary = field(default_factory=Diary)
     has_begun: bool = False

@@ -48,7 +48,7 @@ from loom.worker.step_calls.places import Places
 from loom_timers.sweep import OverdueParks
 from tests.fixtures.mutants.mutant import always_false, always_true, no_op
 from tests.fixtures.mutants.patches import Patch, combine, patch_decision, patch_function
-from tests.fixtures.mutants.rewriting import rewrite
+from tests.fixtures.mutants.rewriting import rewrite, rewrite_in_place
 
 
 @dataclass(frozen=True)
@@ -209,10 +209,10 @@ MUTANTS = {
     "old rules without undos": Mutant(
         "debts_are_paid_or_listed", 152, patch_function("take_next", always_false, OldUndos)
     ),
-    "start that ignores the gates": Mutant(
-        "runs_have_the_rules_of_their_gates", 199, patch_function("replay_of", lambda _: 8, start)
+    "start that ignores the earlier rules": Mutant(
+        "runs_keep_their_first_rules", 199, partial(rewrite_in_place, start.open_head, "tx.replay_rules", "8")
     ),
-    "unawaited undo without its gate": Mutant(
+    "unawaited undo of an earlier run": Mutant(
         "unawaited_steps_finish", 248, patch_function("is_always_awaited", always_false, steps)
     ),
     "rollback that changes nothing": Mutant(

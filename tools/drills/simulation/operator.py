@@ -20,9 +20,9 @@ from loom.kernel import calls as c
 from loom.kernel.model.blocks import BlockCode
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.events import EventKind
-from loom.kernel.model.gates import REPLAY_5, REPLAY_7, REPLAY_10, UNAWAITED_STEPS
 from loom.kernel.model.heads import LIVE, Status
 from loom.kernel.model.questions import locate_question, read_block_code
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.model.tallies import count_failed
 from loom.retention.erasures import Erase
 from loom_cli.frame.command import Server
@@ -41,7 +41,6 @@ from tools.drills.simulation.ledger import (
     Withdrawn,
     read_time,
 )
-from tools.drills.simulation.upgrades import REPLAY_GATES
 from tools.drills.simulation.world import World
 
 GROUP, SCHEDULE = "tenant", "job"
@@ -98,14 +97,13 @@ class Operator:
     # Callers.
 
     async def _start(self, action: s.Start) -> None:
-        rows, program = self._world.store.rows, repr(action.body)
+        program = repr(action.body)
         self._world.shop.programs[program] = action.body
         for _ in range(action.copies):
             id = f"o{next(self._numbers)}"
             options = {"group": GROUP if action.grouped else None, "priority": action.priority}
             options |= {"timeout": action.timeout} if action.timeout else {}
-            options |= {"subject": id} if REPLAY_5 in rows.features_on else {}
-            options |= {"tags": [id]} if REPLAY_7 in rows.features_on else {}
+            options |= {"subject": id, "tags": [id]}
             workflow = ORDER.options(id=id, key=id, **options)
             await self._call(action, lambda notes: self._client.start(workflow, program, id, 0, notes))  # noqa: B023
 
@@ -197,7 +195,7 @@ class Operator:
             results=dict.fromkeys(quotes, f"replaced {next(self._numbers)}"),
             new_id=new_id,
             new_keys=action.new_keys,
-            cautious=not action.answer and REPLAY_10 in self._world.store.rows.features_on,
+            cautious=not action.answer,
             with_children=action.relatives == "children",
             with_parent=action.relatives == "parent",
         )
@@ -245,14 +243,15 @@ class Operator:
         self._world.deploy()
 
     async def _turn_on(self, action: s.TurnOn) -> None:
-        for gate in REPLAY_GATES if action.gates == "replay" else [UNAWAITED_STEPS]:
-            if gate not in self._world.store.rows.features_on:
-                await self._client.store.ask(c.SwitchFeature(name=gate, on=True))
+        if action.part == "replay":
+            self._world.store.rows.replay_rules = REPLAY
+        else:
+            self._world.store.awaits_all = True
 
     async def _set_limit(self, action: s.SetLimit) -> None:
         if action.open or action.running:
             await self._client.set_limit(Limit(GROUP, open=action.open or None, running=action.running or None))
-        if action.total and REPLAY_10 in self._world.store.rows.features_on:
+        if action.total:
             await self._client.set_limit(Limit(total=action.total))
 
     async def _pause_queue(self, action: s.PauseQueue) -> None:

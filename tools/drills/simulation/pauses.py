@@ -10,10 +10,6 @@ from random import Random
 
 import loom
 from loom.errors import Refused, ResumeContended
-from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_11
-from loom.kernel.model.replay_rules import ReplayFor
-from loom.worker.event_log.gates import REFRESH_S
 from tools.drills.simulation.ledger import HURRIED, NEIGHBOUR, Entry, Ledger, read_time
 from tools.drills.simulation.stories import Pause, Story
 
@@ -56,12 +52,7 @@ def draw_pauses(seed: int) -> tuple[Pause, ...]:
 
 
 async def run_pauses(story: Story, client: loom.Client, ledger: Ledger) -> None:
-    """Carry out the pauses one after another, if the gate comes on in time."""
-    if story.pauses and story.rules < ReplayFor.PAUSES:
-        await asyncio.sleep(30)
-        if REPLAY_11 not in (await client.store.ask(c.ReadStore())).features:
-            return
-        await asyncio.sleep(REFRESH_S + 1)
+    """Carry out the pauses one after another."""
     for pause in story.pauses:
         await asyncio.sleep(pause.after + 0.291)  # off the moments of programs and of the other actions
         with suppress(Refused):  # the order may not exist yet
@@ -134,8 +125,7 @@ async def run_long_pause(
     client: loom.Client, neighbour: loom.Client, ledger: Ledger, deploy: Callable[[], None]
 ) -> None:
     """Hold the hurried workflow's retry for longer than its timeouts, through a deploy and beside the neighbour."""
-    deploy()  # so that no worker is about to be killed, and each knows the gate
-    await asyncio.sleep(REFRESH_S + 1)
+    deploy()  # so that no worker is about to be killed
     await client.start(loom.workflow_ref(f"{HURRIED}@0").options(id=HURRIED_ID, timeout=LIMIT_S), False)
     for _ in range(LIMIT_S):
         await asyncio.sleep(1)

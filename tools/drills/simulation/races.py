@@ -11,7 +11,6 @@ from typing import Any
 
 import loom
 from loom.errors import Refused
-from loom.worker.event_log.gates import REFRESH_S
 from tools.drills.simulation.ledger import LISTENER, Entry, Ledger
 from tools.drills.simulation.stories import KillWorker, Race
 
@@ -112,8 +111,7 @@ async def run_races(
     kill: Callable[[KillWorker], None],
 ) -> None:
     """Start the listener, send its messages, and wait for its end."""
-    deploy()  # so that no worker is about to be killed, and each knows the gates
-    await asyncio.sleep(REFRESH_S + 1)
+    deploy()  # so that no worker is about to be killed
     await client.start(loom.workflow_ref(f"{LISTENER}@0").options(id=LISTENER), 0)
     for number, race in enumerate(races):
         if race.mishap.startswith("kill"):

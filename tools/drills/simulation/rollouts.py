@@ -10,7 +10,6 @@ from random import Random
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_10
 from loom.kernel.model.heads import LIVE
 from loom.stores.timer_store import TimerStore
 from loom.worker.schemas.workflows import describe_workflow
@@ -81,7 +80,7 @@ def list_rolled(ledger: Ledger) -> list[Run]:
 
 
 async def run_rolls(rolls: tuple[Roll, ...], client: loom.Client, timers: TimerStore, ledger: Ledger) -> None:
-    """Wait for the gate, carry out the acts, return to version 1, and wait for the ends."""
+    """Carry out the acts, return to version 1, and wait for the ends."""
     server = nullcontext(Server(store=client.store, timers=timers))
 
     async def command(*words: str) -> bool:
@@ -90,8 +89,7 @@ async def run_rolls(rolls: tuple[Roll, ...], client: loom.Client, timers: TimerS
 
     if not rolls:
         return
-    while not await command("set", f"{ROLLED}@1"):  # noqa: ASYNC110 - no event announces a gate
-        await asyncio.sleep(10)
+    await command("set", f"{ROLLED}@1")
     items = tuple(describe_workflow(build_rolled(ledger, version)) for version in "12")  # as a served store has them
     await client.store.ask(c.DescribeWorkflows(namespace=client.namespace, queue="default", items=items))
     for roll in (Roll(), Roll("back"), *rolls, Roll(version="1", moves=True)):
@@ -111,7 +109,6 @@ async def _start_some(client: loom.Client, ledger: Ledger) -> None:
         id = f"r{len(ledger.select(Launched))}"
         await client.start(loom.workflow_ref(key).options(id=id, delay=delay))
         ledger.add(Launched(execution_id=id, pinned=key.partition("@")[2]))
-    if REPLAY_10 in (await client.store.ask(c.ReadStore())).features:
-        id = f"r{len(ledger.select(Launched))}"
-        await client.start(build_rolled(ledger, "2").options(id=id, delay=9))
-        ledger.add(Launched(execution_id=id, pinned="", own="2"))
+    id = f"r{len(ledger.select(Launched))}"
+    await client.start(build_rolled(ledger, "2").options(id=id, delay=9))
+    ledger.add(Launched(execution_id=id, pinned="", own="2"))

@@ -16,14 +16,13 @@ from loom.kernel.model.events import Event, EventKind, NewEvent
 from loom.kernel.model.heads import LIVE, Head, InboxMessage, Status
 from loom.kernel.model.raw_json import RawJson, encode, split_members
 from loom.kernel.model.store_limits import Limits
-from loom.kernel.store.change import Change, WriteEvents, WriteHead, WriteHint, WriteMessage, WriteTombstones
+from loom.kernel.store.change import Change, Write, WriteEvents, WriteHead, WriteHint, WriteMessage, WriteTombstones
 from loom.kernel.store.flow_control import QueueRef
 from loom.stores.memory import MemoryEventStore
 from loom.testing.virtual_time import LoopClock
 from tools.drills.simulation.ledger import Accepted, Acted, Attempt, Claimed, Ledger, Recorded, Reran, Run
 from tools.drills.simulation.objects import VALUE_BYTES
 from tools.drills.simulation.stories import KillWorker, Story
-from tools.drills.simulation.upgrades import list_gates
 
 RETRIED_SHARE = 0.1
 SHORT_LOGS = Limits(log_events=500, log_reserved=50)
@@ -41,7 +40,8 @@ class WatchedStore(MemoryEventStore):
         limits = SHORT_LOGS if story.short_logs else Limits()
         limits = replace(limits, value_bytes=VALUE_BYTES) if story.bucket else limits
         super().__init__(LoopClock(), limits=limits, rng=Random(story.seed))
-        self.rows.features_on = list_gates(story)
+        self.rows.replay_rules = story.rules
+        self.awaits_all = story.awaits_all  # otherwise new runs get `skips_unawaited`, as in an earlier release
         self.on_hint: Callable[[], None] = lambda: None
         self.holds_polls = True
         self.forges_input = False  # the next append with early inputs arrives with other ones
@@ -91,6 +91,7 @@ class WatchedStore(MemoryEventStore):
             self._previewed = None, None
 
     def commit(self, change: Change) -> None:
+        change = replace(change, writes=tuple(map(self._mark_skipping, change.writes)))
         super().commit(change)
         known = set(self._ledger.runs)
         for write in change.writes:
@@ -114,10 +115,22 @@ class WatchedStore(MemoryEventStore):
         for run in copies:
             self._note_rerun(run)
 
+    def _mark_skipping(self, write: Write) -> Write:
+        """Return the write with `skips_unawaited` in the head of a run that an earlier release would have marked."""
+        if not isinstance(write, WriteHead) or write.head.status is Status.DELETED:
+            return write
+        if run := self._ledger.runs.get(write.head.incarnation):
+            skips = bool(run.head.skips_unawaited)
+        elif write.head.rerun_of:
+            return write  # a rerun inherits the mark
+        else:
+            skips = not self.awaits_all
+        return replace(write, head=replace(write.head, skips_unawaited=True)) if skips else write
+
     def _note_rerun(self, new: Run) -> None:
         *_, form = new.read(EventKind.EXECUTION_RERUN)
         old, (call, preview) = self._ledger.runs[int(form["of"]["incarnation"])], self._previewed
-        new.gates = old.gates  # its log began with the old run
+        new.first_rules = old.first_rules  # its log began with the old run
         self._ledger.add(Reran(old=old, new=new, call=call, preview=preview, action=self._ledger.select(Acted)[-1]))
 
     def _run_in(self, row: int) -> Run:
@@ -125,7 +138,7 @@ class WatchedStore(MemoryEventStore):
 
     def _note_head(self, head: Head) -> None:
         is_new = head.incarnation not in self._ledger.runs
-        run = self._ledger.runs.setdefault(head.incarnation, Run(head.execution_id, head, self.rows.features_on))
+        run = self._ledger.runs.setdefault(head.incarnation, Run(head.execution_id, head, self.rows.replay_rules))
         if head.status is Status.DELETED:
             run.is_deleted = True
             return

@@ -105,9 +105,9 @@ class Deploy(Action):
 
 @dataclass(frozen=True)
 class TurnOn(Action):
-    """Turn on the gates of all replay rules, or the gate `unawaited-steps`."""
+    """Give new runs today's replay rules, or let them wait for the steps that nothing awaits."""
 
-    gates: Literal["replay", "unawaited"] = "replay"
+    part: Literal["replay", "unawaited"] = "replay"
 
 
 @dataclass(frozen=True)
@@ -260,7 +260,7 @@ class Story:
 
     `lossy`: hints get lost or repeated, and calls are retried. `seed` decides which. `codec`: one with a key for each
     order, or also with a random nonce. `keep`: the seconds until retention deletes what has completed, 0 for never.
-    `rules`: the replay rules of new runs until `TurnOn`. `awaits_all`: the gate `unawaited-steps` is on from the start.
+    `rules`: the replay rules of new runs until `TurnOn`. `awaits_all`: no run has `skips_unawaited`.
     `short_logs`: a map can overfill a log.
     `embedded`: each worker's process has services of its own. `routed`: after how many deploys, even or odd, the steps
     `ship` and `charge` and their undos have a queue.

@@ -10,7 +10,6 @@ from typing import Any, ClassVar
 
 import loom
 from loom.errors import RetryAfter
-from loom.kernel.model.replay_rules import ReplayFor
 from loom.worker.registry import Workflow
 from tools.drills.simulation import programs as p
 from tools.drills.simulation.budgets import RESERVED, USED, declare_budgets
@@ -194,9 +193,8 @@ class _Interpreter:
         self._diary.left[place] = leave.undo is not None
 
     def _call(self, step: p.Step, place: str, what: str, cleans: str | None) -> Awaitable[str]:
-        pace = "" if step.pace == "costly" and self._rules.number < ReplayFor.RATE_COSTS else step.pace
-        rate = (COSTLY_RATE if pace == "costly" else RATE) if step.rated else None
-        options: dict[str, Any] = {"rate": rate, "heartbeat": HEARTBEAT_S if pace else None}
+        rate = (COSTLY_RATE if step.pace == "costly" else RATE) if step.rated else None
+        options: dict[str, Any] = {"rate": rate, "heartbeat": HEARTBEAT_S if step.pace else None}
         options |= {"reserve": {"coins": RESERVED}} if self._shop.budget else {}
         function = self._shop.make_step(self._shop.serve, name=step.name, label=what, **options)
         undo = self._shop.make_step(self._shop.undo, label=f"{what}/undo", **options)
@@ -205,7 +203,7 @@ class _Interpreter:
             undo = ROUTED["undo"].options(label=f"{what}/undo", **options)
         if step.undo is not None:
             function = function.options(undo=undo)
-        job = {name: getattr(step, name) for name in ("takes", "trouble", "rated", "undo")} | {"pace": pace}
+        job = {name: getattr(step, name) for name in ("takes", "trouble", "rated", "undo", "pace")}
         return function(job | {"what": what, "place": place, "cleans": cleans})
 
     def _track_result(self, future: asyncio.Future[str], what: str, name: str) -> None:

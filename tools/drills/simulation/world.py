@@ -228,7 +228,7 @@ class World:
 
 
 def _drop_heartbeats(service: Service) -> Service:
-    """They only serve the feature gates, which a story sets itself."""
+    """They only serve the feature gates, which are on in every story."""
     return replace(service, background=tuple(each for each in service.background if not isinstance(each, Heartbeats)))
 
 

@@ -1,6 +1,7 @@
 """Scenes whose logs have the rules 8."""
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
+import asyncio
 from collections.abc import Iterable
 from itertools import islice
 
@@ -8,7 +9,7 @@ import pandas as pd
 
 import loom
 from loom.agents.seams import own_branch
-from tests.compatibility.rules.scenes.scene import ID, LEDGER, Scene, act
+from tests.compatibility.rules.scenes.scene import DOWN, ID, LATER_S, LEDGER, Scene, act, let_time_pass, start
 
 
 @loom.workflow
@@ -61,9 +62,43 @@ async def run_agent(ctx):
     await ctx.receive("go")
 
 
+@loom.step
+async def give_back():
+    """Refund once for each idempotency key, as a bank does. The answer gets lost while the bank is down."""
+    effect = f"refund {loom.this_step().idempotency_key}"
+    if effect not in LEDGER:
+        LEDGER.append(effect)
+    if "refund" in DOWN:
+        await asyncio.Event().wait()
+
+
+@loom.workflow
+async def refund_by_hand(ctx):
+    """The preview of the rerun has promised that the interrupted refund keeps its key."""
+    await act("charge")
+    try:
+        await ctx.receive("paid", timeout=LATER_S)
+    except loom.MessageTimeout:
+        await give_back()
+
+
+async def rerun_during_refund(env, workflow):
+    await start(env, workflow)
+    await asyncio.sleep(2 * LATER_S)
+    await env.client.terminate(ID)
+    await env.client.rerun(ID, undone=["act"], repeat=["give_back"])
+
+
 SCENES = {
     "follows_names": Scene(workflow=transfer, begin=start_with_other_names, ledger=["reserve at A", "pay from A to B"]),
     "converts_libraries": Scene(workflow=note_missing_time, ledger=["note"]),
     "lists_iterables": Scene(workflow=mail_in_chunks, ledger=["mail [1, 2]", "mail [3, 4]"]),
     "numbers_agents": Scene(workflow=run_agent, ledger=["call tool"]),
+    "renews_cleanups": Scene(
+        workflow=refund_by_hand,
+        down=("refund",),
+        begin=rerun_during_refund,
+        go_on=let_time_pass,
+        ledger=["charge", "refund order@8742514861359412280/6", "charge"],
+    ),
 }

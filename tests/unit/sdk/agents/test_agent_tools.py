@@ -1,7 +1,6 @@
 """The retries of an agent's tools, without a framework."""
 
 import asyncio
-from dataclasses import replace
 
 import pytest
 
@@ -9,9 +8,7 @@ import loom
 from loom.agents import tool_calls
 from loom.agents.options import Options
 from loom.kernel.model.conversations import ToolCall
-from loom.kernel.model.replay_rules import rules_of
 from loom.worker.attempts.attempts import Attempts
-from loom.worker.context import current_context
 from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.sdk.agent_runs import Blocked, start_agent, until_end
 from tests.fixtures.sdk.virtually import virtually
@@ -63,21 +60,6 @@ async def test_an_approved_tool_on_another_queue_inherits_no_retries(env):
     await start_agent(env, _make_run(far))
 
     assert (await until_end(env), len(PAID)) == ({"failed": "TimeoutError"}, 1)
-
-
-@virtually
-async def test_an_older_execution_keeps_its_retries(env):
-    """Its rules lack the flag."""
-    run = _make_run()
-
-    def run_as_before(how):
-        commands = current_context()._commands
-        commands.rules = replace(commands.rules, calls_approved_once=rules_of(7).calls_approved_once)
-        return run(how)
-
-    await start_agent(env, run_as_before)
-
-    assert (await until_end(env), len(PAID)) == ({"failed": "TimeoutError"}, 5)
 
 
 @virtually

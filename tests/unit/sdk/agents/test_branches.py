@@ -8,7 +8,7 @@ import pytest
 
 import loom
 from loom.agents.seams import around, own_branch
-from loom.kernel.model.gates import FEATURES, REPLAY_9
+from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
 from loom.worker.commands.sagas import Sagas
 from loom.worker.context import Context
@@ -77,12 +77,12 @@ def make_workflow(hooks):
     return agent
 
 
-def play(first, second, features=FEATURES):
+def play(first, second, rules=REPLAY):
     """Replay a log with another number of hooks. Return the ids of the steps, and the sentence of `why`."""
 
     async def scenario():
         async with Loom() as env:
-            env.memory.rows.features_on = features
+            env.memory.rows.replay_rules = rules
             worker = env.work(make_workflow(first))
             await env.client.start(loom.workflow_ref("agent").options(id="agent"))
             await asyncio.sleep(60)
@@ -111,9 +111,7 @@ def test_runs_and_tools_take_one_number_and_the_tasks_of_libraries_none():
 
 def test_older_rules_count_every_task_and_name_the_observer():
     """Their logs have these ids."""
-    older = tuple(gate for gate in FEATURES if gate != REPLAY_9)
-
-    (ids, unchanged), (_, changed) = play(1, 1, older), play(0, 1, older)
+    (ids, unchanged), (_, changed) = play(1, 1, rules=8), play(0, 1, rules=8)
 
     assert (ids[:2], "completed" in unchanged) == (["0.0/note/0", "0.2/note/0"], True)
     assert "an observer such as Sentry may have shifted the ids" in changed

@@ -62,7 +62,6 @@ MUTANTS = [
     (apply_plan, "if each.child", "if False", partial(reruns.test_one_answer_counts_for_all_parts, "keep", [0, 3, 6])),
     (Maps.locate_failing, "each.is_past_threshold", "False", threshold),
     (Maps.apply_block, "0, False", "progress.failed, False", threshold),
-    (Maps._describe_progress, "self._counts_items and ", "", counts.test_old_run_is_not_counted),
     (_add_parts, "if is_waiting", "if False", partial(counts.test_progress_adds_up_ended_and_running_parts, "collect")),
 ]
 

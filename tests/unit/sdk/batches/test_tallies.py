@@ -80,19 +80,18 @@ async def test_run_that_continues_lists_its_failed_items():
 
 
 @virtual
-async def test_old_run_is_not_counted():
-    """Its log has nothing that an older store or worker wouldn't know."""
+async def test_a_run_under_earlier_rules_is_counted_when_it_ends():
+    """No replay depends on the tally, so such a log needs no flag."""
     reset(down=[1])
     async with Loom() as env:
-        await env.memory.ask(c.SwitchFeature(name="replay-9", on=False))
+        env.memory.rows.replay_rules = 8
         env.work(part)
         await (await env.client.start(part.options(id="day1"), [0, 3])).result()
 
         why = await env.memory.ask(c.ReadWhy(namespace="default", execution_id="day1"))
 
-        assert why.tally is None
-        assert "not counted" in why.sentence
-        assert not [event async for event in env.client.events("day1") if "tally" in str(event.payload)]
+        assert why.tally.failed == 1
+        assert "not counted" not in why.sentence
 
 
 @virtual

@@ -10,7 +10,6 @@ import pytest
 import loom
 from loom.client import cancels, families
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_11
 from loom.testing import Loom, run_virtually
 from loom.worker.commands.status import StatusBoard
 from tests.fixtures.mutants.patches import patch_function
@@ -187,17 +186,6 @@ async def test_a_child_with_a_tag_of_its_own_is_a_match_beside_its_parent(env):
     await asyncio.sleep(10)
 
     assert await list_matches(env) == ["order", "leaf"]
-
-
-@pytest.mark.parametrize("shape", ["leave", "map"])
-@virtually
-async def test_a_child_inherits_without_the_gate_but_an_older_store_gets_no_new_member(env, shape):
-    await env.memory.ask(c.SwitchFeature(name=REPLAY_11, on=False))
-    env.work(tree, leaf)
-    await env.client.start(tree.options(tags=[TAG]), [shape])
-    await asyncio.sleep(10)
-
-    assert set(await list_matches(env)) == {"tree", "leaf"}
 
 
 @loom.workflow

@@ -9,7 +9,6 @@ import pytest
 import loom
 from loom.client.repeated_tracebacks import Tracebacks
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_10
 from loom.kernel.text import tracebacks
 from loom.worker.run import failing_notice
 from tests.fixtures.console_forms import browse, make_app
@@ -89,14 +88,6 @@ async def test_only_the_first_and_the_last_failure_store_the_traceback(env, then
     await fail(env, order, then)
 
     assert ["in call" in event.payload for event in await read_stored(env)] == [True, False, False, True]
-
-
-@on_loom
-async def test_without_the_gate_each_failure_stores_it(env):
-    env.memory.rows.features_on = tuple(set(FEATURES) - {REPLAY_10})
-    await fail(env)
-
-    assert ["in call" in event.payload for event in await read_stored(env)] == [True] * 4
 
 
 @on_loom

@@ -2,16 +2,17 @@
 
 import asyncio
 import pickle
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 import pytest
 from pydantic import BaseModel, field_validator
 
 import loom
-from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_7
+from loom.kernel.model.times import LAST
 from loom.kernel.schedules import rules, zones
 from loom.kernel.schedules.cron import Calendar
+from loom.kernel.schedules.rows import WriteSchedule
 from tests.fixtures.sdk.scenes import DAY_S, run_in_loom
 
 ZONE = "Africa/Casablanca"
@@ -31,7 +32,7 @@ def install(monkeypatch):
     return install
 
 
-def list_starts(install, cron, old, new, hours, *, has_gate=True):
+def list_starts(install, cron, old, new, hours, *, has_offset=True):
     """Update the zone after so many hours. Return the starts of the first two days, as `day hour:minute` in UTC."""
     began = []
 
@@ -41,11 +42,13 @@ def list_starts(install, cron, old, new, hours, *, has_gate=True):
         began.append(f"{ctx.now():%d %H:%M}")
 
     async def scenario(env):
-        await env.memory.ask(c.SwitchFeature(name=REPLAY_7, on=has_gate))
         install(old)
         env.work(note)
         await env.client.schedule("s", loom.Cron(cron, zone=ZONE), note)
         await asyncio.sleep(hours * HOUR_S)
+        if not has_offset:
+            (schedule,) = env.memory.rows.next_schedules(LAST, 1)
+            env.memory.rows.apply(WriteSchedule(replace(schedule, next_offset_s=None)))
         install(new)
         upcoming = (await env.client.get_schedule("s")).upcoming[0]
         await asyncio.sleep(2 * DAY_S - hours * HOUR_S)
@@ -79,7 +82,7 @@ def test_a_time_without_its_offset_moves_to_the_nearest_one(install):
     """An older store hasn't recorded the offset."""
     *update, wanted = UPDATES["later"]
 
-    assert list_starts(install, *update, has_gate=False) == wanted
+    assert list_starts(install, *update, has_offset=False) == wanted
 
 
 @pytest.mark.parametrize(
@@ -130,21 +133,17 @@ async def report(ctx: loom.Context, wait_s: int = 0) -> tuple[float, str]:
     return hours, since.isoformat()
 
 
-@pytest.mark.parametrize(
-    ("has_gate", "wanted"), [(True, (25, "2023-10-28T06:00:00+02:00")), (False, (24, "2023-10-28T06:00:00+01:00"))]
-)
-def test_a_day_before_the_scheduled_time_is_the_same_local_time(has_gate, wanted):
-    """Under older replay rules it has a fixed offset."""
+def test_a_day_before_the_scheduled_time_is_the_same_local_time():
+    """The first event has the rules of the zone."""
 
     async def scenario(env):
-        await env.memory.ask(c.SwitchFeature(name=REPLAY_7, on=has_gate))
         env.work(report)
         await env.client.schedule("s", loom.Cron("CRON_TZ=Europe/Berlin 0 6 * * *"), report)
         await env.client.backfill("s", "2023-10-29", "2023-10-29")
         await asyncio.sleep(60)
         return await env.client.result("s~20231029T050000Z")
 
-    assert run_in_loom(scenario) == wanted
+    assert run_in_loom(scenario) == (25, "2023-10-28T06:00:00+02:00")
 
 
 def test_a_replay_computes_with_the_rules_of_the_start(install):

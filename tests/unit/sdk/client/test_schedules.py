@@ -10,9 +10,8 @@ from decimal import Decimal
 import pytest
 
 import loom
-from loom.errors import NO_ROUTE, Invalid, NotFound
+from loom.errors import Invalid, NotFound
 from loom.kernel import calls as c
-from tests.fixtures.doubles.store_stub import StoreStub
 from tests.fixtures.paths import ROOT
 from tests.fixtures.sdk.scenes import DAY_S, run_in_loom
 
@@ -228,11 +227,8 @@ def test_a_schedule_that_cannot_work_is_refused_where_it_is_written(make, error,
         make()
 
 
-def test_a_client_refuses_wrong_arguments_and_names_and_explains_an_old_server():
+def test_a_client_refuses_wrong_arguments_and_names():
     """Otherwise each execution would fail, night after night."""
-
-    async def refuse_route(call):
-        raise NotFound(NO_ROUTE)
 
     async def scenario(env):
         with pytest.raises(TypeError, match="don't fit bill"):
@@ -243,7 +239,5 @@ def test_a_client_refuses_wrong_arguments_and_names_and_explains_an_old_server()
             await env.client.schedule("s", loom.Every(1), stamp.options(delay=5))
         with pytest.raises(Invalid, match="name: must be"):
             await env.client.schedule("acme corp", loom.Every(1), stamp)
-        with pytest.raises(NotFound, match="has no schedules: upgrade it"):
-            await loom.Client(StoreStub(env.memory, set_schedule=refuse_route)).schedule("s", loom.Every(1), stamp)
 
     run_in_loom(scenario)

@@ -6,8 +6,7 @@ import pytest
 
 import loom
 from loom.client import inputs
-from loom.errors import NO_ROUTE, Invalid, NotFound
-from loom.kernel import calls as c
+from loom.errors import Invalid
 from loom.kernel.inputs import queries
 from loom.kernel.model.raw_json import RawJson
 from loom.stores.memory import MemoryEventStore
@@ -117,13 +116,3 @@ async def test_an_empty_or_long_text_is_refused(client, text):
     """A client with a codec has the store's limits."""
     with pytest.raises(Invalid, match="the text of a search must be 1 to 255 characters"):
         await client.search(text)
-
-
-async def test_an_older_server_gets_a_clear_error():
-    """The search has a route of its own, so no server ignores the text."""
-
-    async def refuse(call: c.SearchInputs):
-        raise NotFound(NO_ROUTE)
-
-    with pytest.raises(NotFound, match="this server can't search inputs: upgrade it"):
-        await loom.Client(StoreStub(MemoryEventStore(), search_inputs=refuse)).search(ADA)

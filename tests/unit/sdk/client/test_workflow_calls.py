@@ -1,16 +1,12 @@
 """Starts bind their arguments as Python does, and a wrong way to start a workflow names the right one."""
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
-import asyncio
-
 import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 import loom
 from loom.client.values.converter import Converter
-from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_8
 from tests.fixtures.sdk.scenes import scene
 
 
@@ -55,30 +51,6 @@ def test_start_binds_arguments_as_python_does(slash, star, rest, required, count
 @loom.workflow
 async def pay(ctx, /, cents=0, fee=0, *, memo=""):
     return [cents, fee]
-
-
-@scene
-async def test_parent_that_has_shifted_arguments_finishes_and_shifts_no_more(env, monkeypatch):
-    @loom.workflow
-    async def parent(ctx):
-        first = await ctx.run_child(pay, 900, memo="rent")
-        await ctx.receive("go")
-        return [first, await ctx.run_child(pay, 900, memo="rent")]
-
-    await env.memory.ask(c.SwitchFeature(name=REPLAY_8, on=False))
-    with monkeypatch.context() as older:
-        older.setattr(
-            "loom.worker.workflow_state.WorkflowState.locate_shifted", lambda *_: {"fee": 900, "memo": "rent"}
-        )
-        worker = env.work(parent, pay)
-        execution = await env.client.start(parent)
-        await asyncio.sleep(60)
-        await env.stop(worker)
-
-    env.work(parent, pay, warm=None)
-    await execution.send("go")
-
-    assert await execution.result() == [[0, 900], [900, 0]]
 
 
 @loom.step

@@ -7,9 +7,8 @@ from types import SimpleNamespace
 import pytest
 
 import loom
-from loom.kernel.model.gates import FEATURES, REPLAY_9
 from loom.kernel.model.raw_json import encode
-from loom.kernel.reruns import debts, rules
+from loom.kernel.reruns import debts
 from loom.kernel.text.debts import advise_on
 from loom.worker.replay.reruns.matcher import Matcher
 from tests.fixtures.mutants.rewriting import rewrite
@@ -95,13 +94,6 @@ def test_the_rerun_asks_about_a_doubt_that_was_dismissed_meanwhile(answer, charg
     assert play_rerun(pays_later, then, before and {before: ["charge"]}) == End("completed", ["charge a"] * charges)
 
 
-def test_an_older_run_only_lists_the_doubt_at_its_end():
-    async def then(env):
-        assert not await env.client.debts("w")
-
-    assert play_rerun(invoices, then, features=tuple(set(FEATURES) - {REPLAY_9})).debts == {"charge": "doubt"}
-
-
 def hand_over(debt, copied=(), cached=()):
     """Return the changes for a new run whose copied log has the changes `copied`."""
     event = SimpleNamespace(kind="EXECUTION_DEBTS_CHANGED", payload=encode({"debts": list(copied)}))
@@ -131,7 +123,6 @@ known_outcomes = test_only_a_step_without_a_known_outcome_is_given_up
     [
         ((Matcher, "apply_dismissals", "settled.add", "settled.discard"), ask_again),
         ((Matcher, "apply_dismissals", "forget(name_in(id))", "has(id)"), ask_again),
-        ((rules, "_copy_log", "lists_kept", "keeps_debts"), test_an_older_run_only_lists_the_doubt_at_its_end),
         ((debts.Handover, "_needs_operator", "== S.OWED", "is None"), known_outcomes),
         ((debts.Handover, "_needs_operator", 'debt.get("since")', "True"), known_outcomes),
         ((debts.Handover, "_needs_operator", "self.cached", "()"), known_outcomes),

@@ -9,8 +9,7 @@ from tempfile import TemporaryDirectory
 import pytest
 
 import loom
-from loom.errors import FleetBehind, IllegalTransition, Invalid
-from loom.kernel.model.gates import FEATURES, REPLAY_10
+from loom.errors import IllegalTransition, Invalid
 from loom.kernel.reruns import failed_items, key_ages, previews, rules, takes, undo_runs
 from loom.kernel.reruns.debts import Handover
 from loom.kernel.reruns.result_cache import CachePlanner
@@ -26,7 +25,6 @@ from tests.fixtures.sdk import old_effect_cases as cases
 from tests.fixtures.sdk import old_effects
 from tests.fixtures.sdk.bank import DAY, HOUR, MINUTE, End, charge, deploy, do, pay, play, refund
 
-GATE_OFF = tuple(set(FEATURES) - {REPLAY_10})
 charge_once = charge.options(retry=None)
 try_once = do.options(retry=None)
 
@@ -237,21 +235,6 @@ def test_a_child_is_as_cautious_as_its_parent():
     assert play(has_child, as_child(charges), script=script, lost={"charge a": 1}).ledger == ["charge a"]
 
 
-def test_the_option_needs_its_gate_and_is_only_advised_with_it():
-    async def script(env):
-        await asyncio.sleep(HOUR)
-        for words in (("why", "w"), ("needs",), ("rerun", "w")):
-            assert "--cautious" not in await run_command(env.memory, *words)
-        with pytest.raises(FleetBehind, match="leave out --cautious"):
-            await env.client.rerun("w", cautious=True)
-        env.memory.rows.features_on = FEATURES
-        assert "--cautious" in await run_command(env.memory, "why", "w")
-        await env.client.rerun("w", cautious=True)
-        assert (await env.client.get("w")).replay == 10
-
-    assert play(charges, script=script, lost={"charge a": 1}, features=GATE_OFF) == End("completed", ["charge a"])
-
-
 async def apologizes(ctx):
     try:
         await charge_once("a")
@@ -418,13 +401,6 @@ def test_the_rerun_asks_about_a_payment_that_was_dismissed_meanwhile():
     assert inherit_payment(lambda env: env.client.dismiss("w", reason="refunded by hand")).status == "blocked"
 
 
-def test_an_inherited_payment_stays_with_a_worker_that_may_be_too_old_to_ask():
-    async def then(env):
-        assert await env.client.debts() == []
-
-    inherit_payment(then, features=GATE_OFF)
-
-
 @pytest.mark.parametrize(("step", "sleeps_again"), [(pay, True), (charge, False)])
 def test_the_preview_names_a_sleep_that_begins_anew(step, sleeps_again):
     async def trial(ctx):
@@ -481,13 +457,6 @@ MUTANTS = [
     ),
     (Debts.describe_start, "self._is_past_final", "False", test_a_fork_spares_the_children_of_its_original),
     (takes._rerun_child, "call.cautious", "False", test_a_child_is_as_cautious_as_its_parent),
-    (rules._make_head, "if call.cautious", "if False", test_the_option_needs_its_gate_and_is_only_advised_with_it),
-    (
-        rules._copy_log,
-        ">= ReplayFor.LISTED_PAYMENTS",
-        "> 0",
-        test_an_inherited_payment_stays_with_a_worker_that_may_be_too_old_to_ask,
-    ),
     (
         Handover._needs_operator,
         "not in RUNNING",

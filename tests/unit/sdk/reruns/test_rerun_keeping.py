@@ -7,9 +7,8 @@ from dataclasses import replace
 import pytest
 
 import loom
-from loom.errors import ExecutionFailed, FleetBehind
+from loom.errors import ExecutionFailed
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.questions import locate_question
 from loom.kernel.reruns import effects, rules
 from loom.testing.virtual_time import Deadlock
@@ -756,19 +755,6 @@ async def test_execution_that_was_cancelled_in_its_delay_still_waits(env, client
 
     await client.result("x")
     assert (await client.get("x")).ended_at - began >= 3_600_000
-
-
-@scenario(order, down=["ship"])
-async def test_rerun_that_needs_a_cache_is_refused_while_the_gate_is_off(env, client):
-    """I56: an explicit word still works, and only a question can be answered."""
-    await env.memory.ask(c.SwitchFeature(name=REPLAY_7, on=False))
-    await fail(env, order)
-
-    with pytest.raises(FleetBehind, match=r"keeping call in a rerun needs the feature gate replay-7.*--from"):
-        await client.rerun("x")
-    await client.rerun("x", repeat=["call"])
-
-    assert await client.result("x") == "ship Decimal('9.50')"
 
 
 # --- mutants

@@ -8,17 +8,16 @@ import pytest
 
 import loom
 from loom.errors import Invalid
-from loom.kernel.model.gates import FEATURES, REPLAY_8, REPLAY_9
 from loom.kernel.model.questions import locate_question
-from loom.kernel.reruns import cuts, previews, rules
+from loom.kernel.model.replay_rules import REPLAY
+from loom.kernel.reruns import cuts, previews
+from loom.kernel.reruns import rules as reruns
 from loom.worker.replay.reruns.matcher import Matcher
 from loom.worker.replay.reruns.new_undos import NewUndos
 from loom.worker.replay.reruns.old_outcomes import OldOutcomes
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.sdk.bank import Bank, charge, deploy, do, pay, play, refund, sold_out
-
-RULES_7 = tuple(gate for gate in FEATURES if gate not in (REPLAY_8, REPLAY_9))
 
 
 def refund_by_hand(cards, refunded):
@@ -35,7 +34,7 @@ def refund_by_hand(cards, refunded):
     return order
 
 
-def rerun_with_undos(cards, refunded, answer, features=None, **options):
+def rerun_with_undos(cards, refunded, answer, rules=REPLAY, **options):
     """Deploy undos in place of the `except` clause, and rerun. Return the ledger. `answer` is for the question."""
 
     async def order(ctx):
@@ -55,20 +54,20 @@ def rerun_with_undos(cards, refunded, answer, features=None, **options):
             await env.client.resume("w", **{answer: "refund"})
             await env.until("w", "failed")
 
-    end = play(refund_by_hand(cards, refunded), script=script, features=features)
+    end = play(refund_by_hand(cards, refunded), script=script, rules=rules)
     assert (end.status, end.debts) == ("failed", {})
     return ", ".join(end.ledger)
 
 
-@pytest.mark.parametrize("features", [FEATURES, RULES_7], ids=["new", "old"])
-def test_a_new_undo_asks_before_a_second_refund(features):
-    assert rerun_with_undos("a", "a", "keep", features) == "charge a, refund a"
-    assert rerun_with_undos("a", "a", "repeat", features) == "charge a, refund a, refund a"
+@pytest.mark.parametrize("rules", [REPLAY, 7], ids=["new", "old"])
+def test_a_new_undo_asks_before_a_second_refund(rules):
+    assert rerun_with_undos("a", "a", "keep", rules) == "charge a, refund a"
+    assert rerun_with_undos("a", "a", "repeat", rules) == "charge a, refund a, refund a"
 
 
-@pytest.mark.parametrize("features", [FEATURES, RULES_7], ids=["new", "old"])
-def test_a_kept_refund_only_stands_for_its_own_payment(features):
-    assert rerun_with_undos("ab", "a", "keep", features) == "charge a, charge b, refund a, refund b"
+@pytest.mark.parametrize("rules", [REPLAY, 7], ids=["new", "old"])
+def test_a_kept_refund_only_stands_for_its_own_payment(rules):
+    assert rerun_with_undos("ab", "a", "keep", rules) == "charge a, charge b, refund a, refund b"
 
 
 def test_a_kept_refund_with_other_arguments_stands_for_one_undo():
@@ -148,9 +147,9 @@ def test_a_preview_warns_of_a_refund_after_a_handled_failure(work):
 
 
 @pytest.mark.parametrize(
-    ("answer", "off", "keeps_key"), [("repeat", None, False), ("keep", None, True), ("repeat", REPLAY_9, True)]
+    ("answer", "rules", "keeps_key"), [("repeat", REPLAY, False), ("keep", REPLAY, True), ("repeat", 8, True)]
 )
-def test_a_preview_has_the_key_that_an_interrupted_refund_gets(answer, off, keeps_key):
+def test_a_preview_has_the_key_that_an_interrupted_refund_gets(answer, rules, keeps_key):
     async def script(env):
         await asyncio.sleep(30)
         await env.client.terminate("w")
@@ -158,20 +157,19 @@ def test_a_preview_has_the_key_that_an_interrupted_refund_gets(answer, off, keep
         effects = (*done.preview.again, *done.preview.behind)
         assert [each.keeps_key for each in effects if each.name == "refund"] == [keeps_key]
 
-    features = tuple(gate for gate in FEATURES if gate != off)
-    end = play(refund_by_hand("a", "a"), script=script, lost={"refund a": 1}, features=features)
+    end = play(refund_by_hand("a", "a"), script=script, lost={"refund a": 1}, rules=rules)
 
     assert end.ledger.count("refund a") == (1 if keeps_key else 2)
 
 
 MUTANTS = {
     "a preview promises a renewed key": (
-        patch_function("drop_renewed_keys", lambda cache, *_: cache, rules),
-        partial(test_a_preview_has_the_key_that_an_interrupted_refund_gets, "repeat", None, False),
+        patch_function("drop_renewed_keys", lambda cache, *_: cache, reruns),
+        partial(test_a_preview_has_the_key_that_an_interrupted_refund_gets, "repeat", REPLAY, False),
     ),
     "an undo never asks": (
         partial(rewrite, Matcher, "_may_be_done_by_hand", "undo.step.name in self._outcomes.asking", "False"),
-        partial(test_a_new_undo_asks_before_a_second_refund, FEATURES),
+        partial(test_a_new_undo_asks_before_a_second_refund, REPLAY),
     ),
     "the undo of a new payment asks": (
         partial(rewrite, Matcher, "apply_start", 'command.has_undo and "key" not in payload', "False"),
@@ -179,7 +177,7 @@ MUTANTS = {
     ),
     "any refund will do": (
         partial(rewrite, NewUndos, "locate_item", "item.digest not in claimed", "True"),
-        partial(test_a_kept_refund_only_stands_for_its_own_payment, FEATURES),
+        partial(test_a_kept_refund_only_stands_for_its_own_payment, REPLAY),
     ),
     "a refund counts for all undos": (
         partial(rewrite, OldOutcomes, "use", " or command.is_undo", ""),

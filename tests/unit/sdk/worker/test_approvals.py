@@ -14,7 +14,6 @@ from pydantic import AliasChoices, BaseModel, Field
 import loom
 from loom.errors import AlreadyDecided, Forbidden, Invalid, NotFound
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4, REPLAY_5
 from loom.worker.approvals import Decided
 from tests.fixtures.paths import ROOT
 from tests.fixtures.sdk.scenes import read_payloads, scene
@@ -318,21 +317,17 @@ async def test_why_and_needs_show_every_wait_beside_a_running_step(env):
     assert not {reason.code for reason in (await env.client.why("w")).reasons} & {"approval", "message", "timer"}
 
 
-@pytest.mark.parametrize("gates", [1, 2, 3, 4])
+@pytest.mark.parametrize("rules", [1, 2, 3, 4])
 @scene
-async def test_an_open_log_blocks_until_the_gate_is_on_and_keeps_its_rules(env, gates):
-    """I56: the reason names the command, and a resume goes on from there."""
-    env.memory.rows.features_on = (REDRIVES, REPLAY_2, REPLAY_3, REPLAY_4)[:gates]
+async def test_a_log_of_earlier_rules_gets_an_approval_and_keeps_its_rules(env, rules):
+    """I56: its replay number shows the store that the end must close approvals."""
+    env.memory.rows.replay_rules = rules
     execution, _ = await start(env, refund)
 
-    assert f"loom features on {REPLAY_5}" in (await env.client.why("w")).sentence
-    env.memory.rows.features_on = FEATURES
-    await env.client.resume("w")
-    await asyncio.sleep(1)
     await execution.decide("refund", True)
 
     assert await execution.result() is True
-    assert ((head := await env.client.get("w")).replay, head.replay_rules) == (5, gates)
+    assert ((head := await env.client.get("w")).replay, head.replay_rules) == (5, rules)
 
 
 @pytest.mark.parametrize(("options", "reason"), [({"by": []}, "pass None"), ({"type": asyncio.Lock}, "no JSON Schema")])

@@ -11,11 +11,11 @@ import pytest
 import loom
 from loom.errors import NotFound
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REDRIVES
+from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
 from tests.fixtures.doubles.store_stub import StoreStub
 
-OLD = (REDRIVES,)  # features under which events of others have a place in the replay
+OLD = 1  # rules under which events of others have a place in the replay
 
 
 class CountingStore(StoreStub):
@@ -84,12 +84,12 @@ async def five_children(ctx: loom.Context) -> int:
     return sum(await asyncio.gather(*(ctx.run_child(double, n) for n in range(5))))
 
 
-def count_child_starts(features: tuple[str, ...] = FEATURES, **overrides: Any) -> dict[str, int]:
+def count_child_starts(rules: int = REPLAY, **overrides: Any) -> dict[str, int]:
     """Return how often a worker calls the store to start the five children."""
 
     async def scenario() -> dict[str, int]:
         async with Loom() as env:
-            env.memory.rows.features_on = features
+            env.memory.rows.replay_rules = rules
             store = CountingStore(env.memory, **overrides)
             env.work(five_children, double, store=store)
             assert await (await env.client.start(five_children)).result(timeout=60) == 20
@@ -98,10 +98,10 @@ def count_child_starts(features: tuple[str, ...] = FEATURES, **overrides: Any) -
     return run_virtually(scenario)
 
 
-@pytest.mark.parametrize("features", [FEATURES, OLD], ids=["newest-rules", "older-rules"])
-def test_children_that_are_started_together_take_one_call(features: tuple[str, ...]):
+@pytest.mark.parametrize("rules", [REPLAY, OLD], ids=["newest-rules", "older-rules"])
+def test_children_that_are_started_together_take_one_call(rules: int):
     """Each call waits for a commit of the store, so a hundred of them would take a hundred times as long."""
-    assert count_child_starts(features) == {"start_children": 1}
+    assert count_child_starts(rules) == {"start_children": 1}
 
 
 def test_children_start_one_by_one_if_the_store_is_older():
@@ -149,14 +149,14 @@ async def patient(ctx: loom.Context) -> str:
     return word
 
 
-@pytest.mark.parametrize("features", [FEATURES, OLD], ids=["newest-rules", "older-rules"])
+@pytest.mark.parametrize("rules", [REPLAY, OLD], ids=["newest-rules", "older-rules"])
 @pytest.mark.parametrize("act", ["send", "cancel"])
-def test_messages_and_cancel_requests_after_the_claim_reach_the_workflow(act: str, features: tuple[str, ...]):
+def test_messages_and_cancel_requests_after_the_claim_reach_the_workflow(act: str, rules: int):
     """The log that came with the claim doesn't have them."""
 
     async def scenario() -> Any:
         async with Loom() as env:
-            env.memory.rows.features_on = features
+            env.memory.rows.replay_rules = rules
 
             async def claim(call: c.ClaimRunnable) -> c.Claims:
                 claims = await env.memory.ask(call)

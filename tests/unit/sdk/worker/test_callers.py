@@ -8,7 +8,6 @@ import pytest
 import loom
 from loom.errors import Forbidden
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_9
 from loom.testing import explore
 from loom.worker.received import Received
 from loom.worker.run.starter import Starter
@@ -125,18 +124,6 @@ async def test_a_deploy_that_adds_an_exclusion_lets_waiting_executions_finish(en
     await execution.decide("refund", True)
 
     assert list(await execution.result()) == [True, None]
-
-
-@scene
-async def test_the_execution_blocks_until_the_gate_is_on(env):
-    env.memory.rows.features_on = tuple(name for name in FEATURES if name != REPLAY_9)
-    await start_refund(env, "blocked")
-
-    assert f"loom features on {REPLAY_9}" in (await env.client.why("w")).sentence
-    env.memory.rows.features_on = FEATURES
-    await env.client.resume("w")
-    await env.until("w", "parked")
-    await check_deciders(env)
 
 
 @pytest.mark.parametrize(

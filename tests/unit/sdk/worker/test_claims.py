@@ -13,7 +13,7 @@ import pytest
 import loom
 from loom.errors import Busy, Invalid, StoreUnavailable
 from loom.kernel import calls as c
-from loom.stores.surfaces import OPTIONAL, SURFACES, Surface
+from loom.stores.surfaces import SURFACES, Surface
 from loom.testing import Loom, run_virtually
 from loom.worker.runner import IncompatibleStore, Worker
 from tests.fixtures.doubles.store_stub import StoreStub, claim_without_logs, fail_times
@@ -94,7 +94,7 @@ def test_worker_refuses_a_store_that_lacks_a_surface():
 
 @pytest.mark.parametrize(
     "table",
-    [(*SURFACES, Surface(name="newer", call="newer")), [each for each in SURFACES if each.name not in OPTIONAL]],
+    [(*SURFACES, Surface(name="newer", call="newer")), SURFACES],
     ids=["newer", "older"],
 )
 def test_worker_works_with_stores_of_the_versions_before_and_after(table: Any):

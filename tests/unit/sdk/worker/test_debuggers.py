@@ -5,19 +5,15 @@ import asyncio
 import sys
 import threading
 from bdb import BdbQuit
-from dataclasses import replace
-from unittest.mock import patch
 
 import pytest
 
 import loom
 from loom import debuggers
-from loom.kernel.model.replay_rules import rules_of
 from loom.testing import Loom, run_virtually
 from loom.worker.attempts.attempts import RunningAttempt
 from loom.worker.commands import bugs
 from loom.worker.event_loop import tasks
-from loom.worker.replay import instance
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tools.drills.versions import breakpoints
 
@@ -83,12 +79,6 @@ def test_a_quit_in_any_place_blocks_until_a_resume(place, quit, monkeypatch):
 def test_each_look_for_a_quit_is_needed(function, old, place, monkeypatch):
     with rewrite_in_place(function, old, "False"), pytest.raises(AssertionError):
         test_a_quit_in_any_place_blocks_until_a_resume(place, PDB["do_quit"], monkeypatch)
-
-
-@pytest.mark.parametrize(("place", "ledger"), [("step", ["charge"] * 5), ("workflow", ["charge", "refund"])])
-def test_an_execution_with_earlier_rules_keeps_them(place, ledger):
-    with patch.object(instance, "rules_of", lambda number: replace(rules_of(number), blocks_after_quit=False)):
-        assert run(place) == ("failed", ledger)
 
 
 @pytest.mark.parametrize("limit", ["timeout", "heartbeat"])

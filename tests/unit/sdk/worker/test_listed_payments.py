@@ -9,11 +9,11 @@ import pytest
 
 import loom
 from loom.errors import IllegalTransition, Invalid
-from loom.kernel.model.gates import FEATURES, REPLAY_10
 from loom.kernel.reruns import debts, parent_undos
 from loom.worker.commands.cancels import Cancels
 from loom.worker.commands.tallies import Items
 from loom.worker.run import final_payments, other_executions
+from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk.bank import DAY, HOUR, MINUTE, End, cancel_after, charge, do, pay, play, refund, sold_out
 
@@ -101,8 +101,8 @@ def test_a_kept_payment_needs_force_if_the_parent_undoes_its_child(parent):
     assert play(trip, quits, script=script).ledger.count("refund a") == (2 if parent == "fails" else 1)
 
 
-@pytest.mark.parametrize("has_gate", [True, False])
-def test_a_child_learns_of_its_parents_undo_by_the_code_or_by_the_old_words(has_gate):
+@pytest.mark.parametrize("is_from_0_5", [False, True])
+def test_a_child_learns_of_its_parents_undo_by_the_code_or_by_the_old_words(is_from_0_5):
     async def trip(ctx):
         await ctx.run_child(quits.options(undo=refund))
 
@@ -111,13 +111,17 @@ def test_a_child_learns_of_its_parents_undo_by_the_code_or_by_the_old_words(has_
         await asyncio.sleep(HOUR)
         assert await env.client.debts() == []
         payloads = "".join(event.payload for log in env.memory.rows.log.values() for event in log)
-        assert ", and has an undo for it" in payloads
-        assert ('"has_undo":true' in payloads) == has_gate
+        assert (", and has an undo for it" in payloads) == is_from_0_5
+        assert ('"has_undo":true' in payloads) != is_from_0_5
 
-    features = FEATURES if has_gate else tuple(set(FEATURES) - {REPLAY_10})
-    without_words = rewrite_in_place(other_executions.OtherExecutions.is_undone_by_parent, "(HAS_UNDO)", "('?')")
-    with without_words if has_gate else nullcontext():
-        play(trip, quits, script=script, features=features)
+    cancel = other_executions.OtherExecutions._cancel
+
+    async def cancel_in_words(self, keys, reason, *, has_undo):
+        return await cancel(self, keys, reason + other_executions.HAS_UNDO * has_undo, has_undo=False)
+
+    as_before = patch_function("_cancel", cancel_in_words, other_executions.OtherExecutions)
+    with as_before() if is_from_0_5 else nullcontext():
+        play(trip, quits, script=script)
 
 
 pay_once = pay.options(retry=None)

@@ -4,7 +4,7 @@
 import asyncio
 import logging
 import math
-from contextlib import suppress
+from contextlib import nullcontext, suppress
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from random import Random
@@ -17,7 +17,6 @@ import loom
 from loom import clock
 from loom.errors import WorkflowError
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.store_limits import Limits
 from loom.worker import registry
 from loom.worker.commands import bugs
@@ -26,6 +25,7 @@ from loom.worker.commands.patches import Patches
 from loom.worker.run.exits import Exits
 from loom.worker.run.waits import Waits
 from loom.worker.schemas.workflows import describe_workflow
+from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.sdk.scenes import read_payloads, scene
 
 PAST = timedelta(days=-1)
@@ -56,10 +56,6 @@ async def run(env, function, *args, **options):
     await env.client.start(workflow.options(id="w"), *args)
     env.work(workflow, child)
     return (await env.until("w", "completed", "failed", "blocked")).display_status
-
-
-async def switch(env, *, on):
-    await env.memory.ask(c.SwitchFeature(name=REPLAY_7, on=on))
 
 
 async def within(ctx, duration, begin):
@@ -309,11 +305,12 @@ async def take_turn(env):
 @pytest.mark.parametrize(("turns_before", "expected"), [(0, "slept"), (1, "caught")])
 @scene
 async def test_an_older_log_is_corrected_unless_it_has_seen_the_error(env, turns_before, expected):
-    await switch(env, on=False)
+    env.memory.rows.replay_rules = 4
     await env.client.start(careful.options(id="w"))
     for turn in range(3):
-        await switch(env, on=turn >= turns_before)
-        await take_turn(env)
+        as_before = patch_function("is_tolerant", lambda _: False, Patches)  # as the workers of 0.2.0 were
+        with as_before() if turn < turns_before else nullcontext():
+            await take_turn(env)
 
     assert await env.client.result("w") == charged == [expected, expected]
     assert len(await read_payloads(env, "w", "PATCHED")) == (expected == "slept")
@@ -359,14 +356,8 @@ def older_log(turns_before, expected):
 
 
 MUTANTS = {
-    "every older log is corrected": (Patches, "is_tolerant", lambda self: self.may_tolerate, older_log(1, "caught")),
+    "every older log is corrected": (Patches, "is_tolerant", lambda self: True, older_log(1, "caught")),
     "no older log is corrected": (Patches, "is_tolerant", lambda self: False, older_log(0, "slept")),
-    "the gate is ignored": (
-        Patches,
-        "may_tolerate",
-        property(lambda self: True, lambda self, _: None),
-        older_log(1, "caught"),
-    ),
     "a step begins without time": (
         Waits,
         "is_over",
@@ -416,7 +407,7 @@ MUTANTS = {
 @pytest.mark.parametrize("name", MUTANTS)
 def test_a_mutant_is_noticed(name, monkeypatch, caplog):
     *change, test = MUTANTS[name]
-    monkeypatch.setattr(*change, raising=name != "the gate is ignored")
+    monkeypatch.setattr(*change)
 
     with pytest.raises(AssertionError):
         test(caplog)

@@ -51,7 +51,7 @@ async def run_jobs(pool, seconds=0.001, *, rounds=20, together=2, **head):
         ({"seconds": 0.1}, 6),
         ({"seconds": 0.3}, 2),
         ({"key": "workflow"}, 2),
-        ({"rules": 8}, 2),
+        ({"rules": 7}, 2),
     ],
 )
 def test_only_short_jobs_that_could_be_handed_back_are_claimed_ahead(jobs, room):

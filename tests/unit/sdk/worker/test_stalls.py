@@ -1,6 +1,7 @@
 """The delay of an execution when responses are lost, as they may be between two shards or on an overloaded machine."""
 
 import asyncio
+from contextlib import nullcontext
 from random import Random
 
 import pytest
@@ -8,10 +9,10 @@ import pytest
 import loom
 from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_8
 from loom.stores.memory import MemoryEventStore
 from loom.testing import run_virtually
 from loom.testing.virtual_time import LoopClock
+from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.leases import outages
 from tests.fixtures.mutants.rewriting import rewrite
 
@@ -19,14 +20,10 @@ OUTAGE_S = 11
 
 
 class Lossy(MemoryEventStore):
-    """Loses the responses to one kind of call at first, after they have taken effect.
-
-    Renewals are lost under older rules, where no append extends the first lease.
-    """
+    """Loses the responses to one kind of call at first, after they have taken effect."""
 
     def __init__(self, lost):
         super().__init__(LoopClock())
-        self.rows.features_on = tuple(each for each in FEATURES if each != REPLAY_8 or lost is not c.Renew)
         self._lost = lost
         self._until = asyncio.get_running_loop().time() + OUTAGE_S
 
@@ -65,7 +62,10 @@ def measure_s(lost):
         await running
         return took_s
 
-    return run_virtually(scenario)
+    # Only a renewal extends the first lease if the step has begun under an earlier owner.
+    without_appends = rewrite(OwnedLog, "_write", "self.has_short_lease and", "False and")
+    with without_appends if lost is c.Renew else nullcontext():
+        return run_virtually(scenario)
 
 
 @pytest.mark.parametrize(("lost", "least_s", "most_s"), [(None, 10, 13), (c.ClaimRunnable, 11, 20), (c.Renew, 10, 20)])

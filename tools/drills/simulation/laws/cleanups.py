@@ -102,14 +102,14 @@ def _list_undone(ledger: Ledger) -> set[str | None]:
 def _was_in_doubt(trial: Trial, work: Attempt, cleanup: Attempt) -> bool:
     """Return whether the step may have begun before the cleanup, and was undone or is listed for its due undo.
 
-    Rules before 9 record no waits, so they take each step that a lost worker has called for begun.
+    Rules before 8 record no waits, so they take each step that a lost worker has called for begun.
     """
     ledger, runs = trial.ledger, trial.ledger.list_runs(work.execution_id)
     had_begun = any(each.key == work.key and each.at <= cleanup.at for each in ledger.select(Attempt))
     had_begun |= any(work.key in each.just_begun for each in ledger.select(Killed))
     is_due = work.undo is not None and not all(_stands(run, work.what) for run in runs)
     is_settled = work.receipt in _list_undone(ledger) or (is_due and work.key in trial.reports.listed)
-    return is_settled and (had_begun or not all(run.rules.records_waits for run in runs))
+    return is_settled and (had_begun or not all(run.rules.keeps_debts for run in runs))
 
 
 def _was_cut_off(ledger: Ledger, work: Attempt, cleanup: Attempt) -> bool:
@@ -165,7 +165,7 @@ def _predates_debts(ledger: Ledger, work: Attempt) -> bool:
 def _is_final(run: Run, what: str) -> bool:
     """Return whether a step needs no listing. A return doesn't prove that for an item that has failed."""
     is_kept = (
-        run.rules.lists_kept and _locate_block(what, run.diary.in_vain) and not _locate_block(what, run.diary.final)
+        run.rules.keeps_debts and _locate_block(what, run.diary.in_vain) and not _locate_block(what, run.diary.final)
     )
     return _stands(run, what) and not is_kept
 

@@ -119,7 +119,7 @@ def good_items_rest(trial: Trial) -> Iterator[str]:
 def failed_items_are_counted(trial: Trial) -> Iterator[str]:
     """A completed run counts each failure that its maps have collected, and those of its children."""
     for run in trial.ledger.runs.values():
-        if run.head.status == "completed" and run.rules.counts_items:
+        if run.head.status == "completed":
             theirs = sum(form["tally"][0] for form in run.read(EventKind.CHILD_OUTCOME) if "tally" in form)
             if count_failed(run.head.tally) < len(run.diary.in_vain) + theirs:
                 yield f"{run.id} has collected {sorted(run.diary.in_vain)}, but its tally is {run.head.tally}"

@@ -20,7 +20,6 @@ from werkzeug.datastructures import CombinedMultiDict, ImmutableMultiDict
 import loom
 from loom.client.values.unpacking import warn_once
 from loom.errors import UnsupportedValue
-from loom.kernel.model.gates import FEATURES, REPLAY_9
 from tests.fixtures.sdk.scenes import read_payloads, scene
 from tests.fixtures.sdk.values import WAYS, arrive, dissect, travel
 
@@ -94,7 +93,7 @@ async def test_older_logs_keep_the_digest_of_a_missing_time(env, pd):
     async def main(ctx):
         await ctx.step("show", repr, pd.NaT)
 
-    env.memory.rows.features_on = tuple(set(FEATURES) - {REPLAY_9})
+    env.memory.rows.replay_rules = 8
     env.work(main)
     await (await env.client.start(main.options(id="m"))).result()
 

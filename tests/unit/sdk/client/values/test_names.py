@@ -13,14 +13,13 @@ from loom.client.outgoing import Outgoing
 from loom.client.values.converter import Converter
 from loom.client.values.storage import INLINE_BYTES, Values
 from loom.errors import UnsupportedValue
-from loom.kernel.model.gates import FEATURES, REPLAY_9
+from loom.kernel.model.replay_rules import REPLAY
 from loom.outbox.table import Entry
 from tests.fixtures.doubles.buckets import MemoryBucket
 from tests.fixtures.sdk.deploys import deploy, is_block, load, run_until_idle
 from tests.fixtures.sdk.scenes import scene
 from tests.fixtures.sdk.values import Reversed, read_end
 
-OLD_GATES = tuple(set(FEATURES) - {REPLAY_9})
 PAID = {"source": "A", "target": "B"}
 SWAPPED = "`source` may reach the wrong parameter: restore the old parameters"
 
@@ -178,7 +177,7 @@ async def test_without_the_function_a_list_is_positional_and_an_object_is_named(
 
 @scene
 async def test_an_older_log_keeps_its_binding(env):
-    env.memory.rows.features_on = OLD_GATES
+    env.memory.rows.replay_rules = 8
 
     assert await deploy(env, make_main("target, source"), make_main("source, target"), "target='A', source='B'") == PAID
 
@@ -258,7 +257,7 @@ async def test_a_replay_compares_a_call_by_name(env, kind, before, after, fits):
 
 @scene
 async def test_an_older_log_compares_a_call_as_it_is_written(env):
-    env.memory.rows.features_on = OLD_GATES
+    env.memory.rows.replay_rules = 8
     codes = [make_caller("step", "id, cents", call) for call in ("7, 900", "7, cents=900")]
 
     assert is_block(await deploy(env, *codes), "a different argument `cents` at")
@@ -365,7 +364,7 @@ def make_judge(members, expression):
 @pytest.mark.parametrize("is_old_log", [False, True])
 @scene(codec=Reversed())
 async def test_a_renumbered_member_blocks_until_it_has_its_value_again(env, expression, is_old_log):
-    env.memory.rows.features_on = OLD_GATES if is_old_log else FEATURES
+    env.memory.rows.replay_rules = 8 if is_old_log else REPLAY
     before = make_judge(BEFORE, expression)
     execution = await env.client.start(before.main, before.Verdict.REVIEW if expression == "given" else None)
     await run_until_idle(env, *before.work)

@@ -10,7 +10,6 @@ from pydantic import BaseModel
 import loom
 from loom.client.values.converter import Converter
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_10
 from loom.worker.run import step_ends
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk.scenes import scene
@@ -92,28 +91,12 @@ async def test_a_rerun_reads_the_kept_table(env):
 
 
 @scene
-async def test_a_log_without_the_gate_has_no_table(env):
-    env.memory.rows.features_on = tuple(set(FEATURES) - {REPLAY_10})
-
-    await run_main(env)
-
-    assert await list_tabled(env, "m") == []
-
-
-@scene
 async def test_a_step_with_a_queue_has_no_table(env):
     await run_main(env, "far")
 
     assert await list_tabled(env, "m") == []
 
 
-@pytest.mark.parametrize(
-    ("guard", "test"),
-    [
-        ("instance.rules.tables_notes", test_a_log_without_the_gate_has_no_table),
-        ("request.caller is None", test_a_step_with_a_queue_has_no_table),
-    ],
-)
-def test_each_guard_is_needed(guard, test):
-    with rewrite_in_place(step_ends._pack, guard, "True"), pytest.raises(AssertionError):
-        test()
+def test_the_guard_for_a_step_with_a_queue_is_needed():
+    with rewrite_in_place(step_ends._pack, "request.caller is None", "True"), pytest.raises(AssertionError):
+        test_a_step_with_a_queue_has_no_table()

@@ -16,7 +16,6 @@ from loom.client.values import objects
 from loom.client.values.storage import Values
 from loom.errors import KeyReused, StoreUnavailable, TooLarge, UnsupportedValue
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.objects import Pointer
 from loom.kernel.model.store_limits import Limits
 from loom.testing import Loom, run_virtually
@@ -293,7 +292,7 @@ def test_a_worker_without_a_bucket_blocks_and_names_the_setting(workflow, args):
 
 
 def test_a_client_raises_what_is_wrong():
-    """Without a bucket, with one that is down, and before the gate is on."""
+    """Without a bucket, and with one that is down."""
 
     async def scenario(env, bucket):
         env.work(echo)
@@ -306,9 +305,6 @@ def test_a_client_raises_what_is_wrong():
         for call in (execution.result(), env.client.start(echo, LARGE)):
             with pytest.raises(StoreUnavailable, match="the bucket is down"):
                 await call
-        await env.memory.ask(c.SwitchFeature(name=REPLAY_7, on=False))
-        with pytest.raises(TooLarge, match=REPLAY_7):
-            await env.client.start(echo, LARGE)
         assert len(env.memory.rows.heads) == 1
 
     play(scenario)

@@ -14,8 +14,8 @@ from pydantic import BaseModel, Field, PrivateAttr, SecretStr, create_model, mod
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_4
 from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.replay_rules import REPLAY
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom.worker.event_log import owned_log
@@ -45,12 +45,12 @@ def test_arguments_need_no_json_of_their_own_and_no_codec():
 # Deploys.
 
 
-def deploy(before, after, *args, features=FEATURES, codec=None):
+def deploy(before, after, *args, rules=REPLAY, codec=None):
     """Run one workflow until it parks, then let the other one get two messages. Return the end."""
 
     async def scenario():
         async with Loom() as env:
-            env.memory.rows.features_on = features
+            env.memory.rows.replay_rules = rules
             env.client = loom.Client(env.memory, codec=codec)
             worker = env.work(before, helper, codec=codec)
             execution = await env.client.start(before, *args)
@@ -232,8 +232,6 @@ def test_a_replay_names_the_arguments_that_differ(args, kwargs, named):
 
 # Logs of earlier rules.
 
-BEFORE_4 = tuple(name for name in FEATURES if name != REPLAY_4)
-
 
 def test_earlier_rules_keep_their_conversions():
     """Their logs have digests of such values, so a correction would block them."""
@@ -248,11 +246,11 @@ def test_earlier_rules_keep_their_conversions():
         await ctx.receive("go")
         return [refund.amount_cents, price * 3]
 
-    assert deploy(main, main, Refund(amountCents=19), features=BEFORE_4) == [0, "101010"]
+    assert deploy(main, main, Refund(amountCents=19), rules=3) == [0, "101010"]
     assert deploy(main, main, Refund(amountCents=19)) == [19, Decimal(30)]
 
 
-@pytest.mark.parametrize("features", [BEFORE_4, FEATURES])
+@pytest.mark.parametrize("rules", [3, REPLAY])
 @pytest.mark.parametrize("codec", [None, Reversed()])
 @pytest.mark.parametrize(
     "payload",
@@ -262,7 +260,7 @@ def test_earlier_rules_keep_their_conversions():
         {"loom.value": "a" * 64, "bytes": 3},
     ],
 )
-def test_data_that_looks_like_a_marker_stays_data(payload, codec, features):
+def test_data_that_looks_like_a_marker_stays_data(payload, codec, rules):
     """Earlier releases and curl send it without an escape."""
 
     @loom.workflow
@@ -271,7 +269,7 @@ def test_data_that_looks_like_a_marker_stays_data(payload, codec, features):
 
     async def scenario():
         async with Loom() as env:
-            env.memory.rows.features_on = features
+            env.memory.rows.replay_rules = rules
             env.work(main, codec=codec)
             execution = await loom.Client(env.memory, codec=codec).start(main)
             message = {"name": "mail", "payload": RawJson.of(payload), "message_id": "1"}

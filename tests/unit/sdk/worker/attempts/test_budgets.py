@@ -12,7 +12,6 @@ import loom
 from loom.errors import ExecutionFailed
 from loom.kernel import calls as c
 from loom.kernel.model.budgets import make_shared_id
-from loom.kernel.model.gates import REPLAY_7
 from tests.fixtures.sdk.virtually import virtually
 
 BOUGHT = []  # what each attempt has reserved
@@ -410,16 +409,6 @@ async def test_executions_share_a_budget_by_key_and_a_codec_hides_the_key(env, h
     state = await read(env, "0")
     assert (BOUGHT, state.id, state.waiting) == ([3, 3], make_shared_id("tenant", "acme inc", "usd"), 1)
     assert ("acme inc" in repr(calls)) is not has_codec
-
-
-@virtually
-async def test_a_budget_blocks_its_execution_while_the_gate_is_off(env):
-    await env.memory.ask(c.SwitchFeature(name=REPLAY_7, on=False))
-    await start(env, lambda ctx: buy(1))
-    await env.until("job", "blocked")
-
-    assert "budgets need the gate replay-7" in (await env.client.why("job")).sentence
-    assert not BOUGHT
 
 
 @pytest.mark.parametrize("then", ["wait", "raise"])

@@ -12,9 +12,7 @@ from itertools import pairwise
 import pytest
 
 import loom
-from loom.errors import NotFound
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_6, REPLAY_7
 from loom.kernel.model.replay_rules import REPLAY
 from loom.reruns import DryReplay
 from loom.testing import explore
@@ -568,19 +566,6 @@ def test_a_cost_is_exact_although_the_interval_is_rounded():
         count_us("5")
 
 
-@virtually
-async def test_without_its_gate_no_step_with_a_cost_runs(env):
-    env.memory.rows.features_on = tuple(set(FEATURES) - {REPLAY_7})
-    job = make_job(TOKENS, times := [])
-    env.work(job)
-    execution = await env.client.start(job, "5")
-
-    await env.until(execution.id, "blocked")
-
-    assert "loom features on replay-7" in (await env.client.why(execution.id)).sentence
-    assert not times
-
-
 # --- errors -----------------------------------------------------------------------------------------------------------
 
 
@@ -611,26 +596,3 @@ def test_options_of_the_wrong_type_are_refused():
 def test_the_interval_is_rounded_up():
     assert interval_us_of(loom.Rate("a", 3)) == 333_334
     assert interval_us_of(loom.Rate("a", 2, per=timedelta(minutes=1))) == 30_000_000
-
-
-@pytest.mark.parametrize("is_old", [False, True])
-@virtually
-async def test_without_the_gate_or_at_an_old_server_no_step_runs(env, is_old):
-    class Store:
-        async def ask(self, call):
-            if is_old and isinstance(call, c.RequestPermit) and REPLAY_6 not in env.memory.rows.features_on:
-                raise NotFound("no such route")
-            return await env.memory.ask(call)
-
-    env.memory.rows.features_on = tuple(set(FEATURES) - {REPLAY_6})
-    job = make_job(HOURLY, times := [])
-    env.work(job, store=Store())
-    execution = await env.client.start(job, "a", "b")
-    await env.until(execution.id, "blocked")
-    assert "loom features on replay-6" in (await env.client.why(execution.id)).sentence
-    assert not times
-
-    env.memory.rows.features_on = FEATURES
-    await env.client.resume(execution.id)
-
-    assert await execution.result() == [1, 1]

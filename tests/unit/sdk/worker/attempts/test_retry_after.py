@@ -11,7 +11,6 @@ import pytest
 
 import loom
 from loom.errors import RetryAfter
-from loom.kernel.model.gates import FEATURES, REPLAY_7
 from loom.testing import explore
 from loom.worker.attempts.retry_after import read_backoff_ms
 from tests.fixtures.sdk.virtually import virtually
@@ -131,14 +130,6 @@ async def test_a_rate_holds_the_other_steps_of_its_key_even_after_the_last_attem
     began = await run_beside_a_refusal(env, when, retry=None)
 
     assert began == {"other key": 0, "first": held_s, "second": held_s + 1}
-
-
-@virtually
-async def test_without_the_gate_only_the_step_itself_waits(env, caplog):
-    env.memory.rows.features_on = tuple(set(FEATURES) - {REPLAY_7})
-
-    assert (await run_beside_a_refusal(env, 600))["second"] == 2
-    assert "doesn't hold the other steps of the rate api: it needs the gate replay-7" in caplog.text
 
 
 def test_explore_crashes_around_a_hold():

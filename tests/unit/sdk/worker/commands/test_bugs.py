@@ -8,7 +8,6 @@ from typing import Any
 import pytest
 
 import loom
-from loom.kernel.model.gates import REDRIVES, REPLAY_2
 from loom.testing import Loom, run_virtually
 
 ran: list[str] = []
@@ -400,7 +399,7 @@ def test_under_older_replay_rules_a_resume_cannot_help_a_step_with_a_bug():
 
     async def scenario() -> tuple[str, list[str]]:
         async with Loom() as env:
-            env.memory.rows.features_on = (REDRIVES, REPLAY_2)
+            env.memory.rows.replay_rules = 2
             env.work(order)
             await env.client.start(order.options(id="w"))
             head: Any = await env.until("w", "blocked")

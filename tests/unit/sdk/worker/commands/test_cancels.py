@@ -11,7 +11,7 @@ import pytest
 import loom
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_7
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.rules import end
 from loom.testing import Loom, run_virtually
 from loom.testing.crashes import CrashingStore
@@ -63,12 +63,12 @@ async def delegate(ctx: loom.Context, then: str = "cancel") -> None:
         raise
 
 
-def play(parent, *, cancel=None, warm=WARM, features=FEATURES, store=None, **options):
+def play(parent, *, cancel=None, warm=WARM, rules=REPLAY, store=None, **options):
     """Run `parent` to its end, and return its outcome. `cancel`: options of a cancel request after ten seconds."""
 
     async def scenario():
         async with Loom() as env:
-            env.memory.rows.features_on = features
+            env.memory.rows.replay_rules = rules
             env.work(parent, pay, delegate, warm=warm, store=store and store(env.memory))
             started = await env.client.start(parent.options(id="p", **options))
             if cancel is not None:
@@ -531,10 +531,8 @@ def test_a_cancelled_fork_spares_the_child_of_its_original():
 
 def test_older_logs_keep_their_rules():
     """I56: their cleanup doesn't wait, and their timeouts leave children alone."""
-    old = tuple(name for name in FEATURES if name != REPLAY_7)
-
-    play(with_refund(in_gather), cancel={}, features=old)
-    play(with_timeout(in_gather), features=old)
+    play(with_refund(in_gather), cancel={}, rules=4)
+    play(with_timeout(in_gather), rules=4)
 
     assert ledger[:2] == ["refunded", "timed out"]
     assert sorted(ledger[2:]) == ["a charged", "b charged"]

@@ -9,15 +9,13 @@ import pytest
 import loom
 from loom.errors import NonDeterminism
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_5
-from loom.kernel.model.parks import is_unnamed
 from loom.testing import Loom
 from loom.testing.histories import replay_events
 from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.warm import Warm
 from tests.fixtures.sdk.fan_out import Rejected, picky, run
 from tests.fixtures.sdk.virtually import virtually
-from tools.bench.warm.workflows import FAN_OUTS, nap
+from tools.bench.warm.workflows import nap
 
 WARM_OR_NOT = pytest.mark.parametrize("warm", [Warm(age_ms=None), None], ids=["warm", "replayed"])
 
@@ -101,23 +99,6 @@ async def test_a_marked_child_is_awaited_again_after_a_named_group_has_ignored_i
         return (ctx.now() - began).total_seconds()
 
     assert await run(env, parent, warm=warm) < 100
-
-
-@pytest.mark.exhaustive(every=3)
-@pytest.mark.parametrize("is_switched_off_later", [False, True])
-@virtually
-async def test_parks_name_every_child_while_the_gate_is_off(env, is_switched_off_later):
-    old = tuple(set(FEATURES) - {REPLAY_5})
-    env.memory.rows.features_on = FEATURES if is_switched_off_later else old
-    running = asyncio.create_task(run(env, FAN_OUTS[0], list(range(1, 31))))
-    await asyncio.sleep(2.5)
-    assert is_unnamed((await env.client.get("parent")).waits[0]) is is_switched_off_later
-    env.memory.rows.features_on = old
-
-    await asyncio.sleep(2)
-
-    assert len((await env.client.get("parent")).waits) == 26
-    assert await running == list(range(1, 31))
 
 
 @virtually

@@ -11,7 +11,6 @@ import loom
 from loom.errors import IllegalTransition, Invalid
 from loom.kernel import calls as c
 from loom.kernel.debts import reasons
-from loom.kernel.model.gates import FEATURES, REPLAY_9
 from loom.worker.commands.debts import Debts
 from loom.worker.commands.kept_payments import KeptPayments
 from loom.worker.mistakes import findings
@@ -81,10 +80,10 @@ def test_neither_an_ended_block_nor_a_fee_in_the_cleanup_is_listed():
     assert findings.take_warnings() == []
 
 
-def test_an_older_run_only_warns():
-    end = play(swallow_cancel, script=cancel_after(MINUTE), features=tuple(set(FEATURES) - {REPLAY_9}))
+def test_a_run_under_the_rules_8_lists_a_kept_payment():
+    end = play(swallow_cancel, script=cancel_after(MINUTE), rules=8)
 
-    assert (end.debts, len(findings.take_warnings())) == ({}, 1)
+    assert end.debts == {"charge": "kept"}
 
 
 def test_loom_undo_only_reverses_the_kept_payments_that_are_named():

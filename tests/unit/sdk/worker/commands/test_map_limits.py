@@ -7,8 +7,6 @@ from contextlib import suppress
 import pytest
 
 import loom
-from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.model.store_limits import Limits
 from loom.worker.commands.map_room import Room
 from loom.worker.commands.maps import Maps
@@ -183,13 +181,6 @@ async def test_a_resume_overrules_an_estimate(env):
 async def test_a_map_of_several_steps_blocks_as_soon_as_its_items_show_their_size(env):
     assert "0 have finished" in await run_many(env, "thrice", 45)
     assert len(set(paid)) == 4
-
-
-@scene(limits=SMALL)
-async def test_an_older_log_finishes_a_map_that_has_begun(env):
-    await env.memory.ask(c.SwitchFeature(name=REPLAY_7, on=False))
-
-    assert await run_many(env, "thrice", 45) == "failed"
 
 
 @scene(limits=SMALL)

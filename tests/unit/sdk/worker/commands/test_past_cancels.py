@@ -9,7 +9,7 @@ from functools import partial
 import pytest
 
 import loom
-from loom.kernel.model.gates import FEATURES, REPLAY_12
+from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
 from loom.worker.commands.cancels import Cancels
 from loom.worker.event_loop import waiting
@@ -58,11 +58,11 @@ def play(function, *args, cancel_at=None, has_old_rules=False):
     async def scenario():
         async with Loom() as env:
             if has_old_rules:
-                env.memory.rows.features_on = tuple(gate for gate in FEATURES if gate != REPLAY_12)
+                env.memory.rows.replay_rules = 11
             worker = env.work(workflow, parcel)
             execution = await env.client.start(workflow.options(id="x"), *args)
             await asyncio.sleep(cancel_at or CANCEL_S)
-            env.memory.rows.features_on = FEATURES
+            env.memory.rows.replay_rules = REPLAY
             await env.stop(worker)
             env.work(workflow, parcel)
             if cancel_at:
@@ -280,7 +280,7 @@ def test_a_failed_group_interrupts_a_cleanup_as_the_reference_says(form):
     assert effects == ([] if is_interrupted else ["refund"])
 
 
-def test_a_run_from_before_the_gate_keeps_its_rules():
+def test_a_run_under_earlier_rules_keeps_them():
     """Its log may have been written under them, so other rules could block the run."""
     _, effects = play(ship_after, "time_out_in_saga", cancel_at=CANCEL_S, has_old_rules=True)
     assert effects == ["charge", "ship", "ship", "ship", "refund"]

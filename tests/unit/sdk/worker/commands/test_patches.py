@@ -8,7 +8,7 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_5
+from loom.kernel.model.replay_rules import REPLAY
 from loom.reruns import DryReplay
 from loom.worker.run.exits import OUTDATED_MAX_MS
 from loom.worker.warm import Warm
@@ -61,11 +61,6 @@ async def advance(env, workflow, id, *messages, **options):
     return head
 
 
-async def switch(env, names, *, on):
-    for name in names:
-        await env.memory.ask(c.SwitchFeature(name=name, on=on))
-
-
 async def resume(env, id):
     head = await env.client.get(id)
     seen = {"namespace": head.namespace, "execution_id": id, "incarnation": head.incarnation}
@@ -76,11 +71,10 @@ async def resume(env, id):
 @scene
 async def test_only_executions_that_have_passed_a_patch_take_the_old_branch(env, rules):
     """I56: under every set of rules, which the log keeps. The patch can then go in one deploy."""
-    later = [name for name in FEATURES if name.startswith("replay-") and int(name[-1]) > rules]
-    await switch(env, reversed(later), on=False)
+    env.memory.rows.replay_rules = rules
     for id in ("past", "before"):
         await env.client.start(old.options(id=id))
-    await switch(env, later, on=True)
+    env.memory.rows.replay_rules = REPLAY
     await advance(env, old, "past", "first")
 
     past = await advance(env, patched, "past", "second")
@@ -202,20 +196,6 @@ async def test_an_outdated_worker_leaves_a_patched_execution_to_others(env, stay
         await env.stop(outdated)
         env.work(patched)
         assert await env.client.result("o") == ["checked"]
-
-
-@scene
-async def test_a_patch_blocks_until_its_gate_is_on(env):
-    """I56: the execution doesn't take the old branch silently."""
-    await switch(env, [REPLAY_5], on=False)
-    await env.client.start(patched.options(id="o"))
-    head = await advance(env, patched, "o", "first")
-    assert "patches need the gate replay-5" in head.waits[0].operator.reason
-
-    await switch(env, [REPLAY_5], on=True)
-    await resume(env, "o")
-    await advance(env, patched, "o", "second")
-    assert await env.client.result("o") == ["checked"]
 
 
 @scene

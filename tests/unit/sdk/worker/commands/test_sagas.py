@@ -8,7 +8,6 @@ from functools import partial
 import pytest
 
 import loom
-from loom.kernel.model.gates import FEATURES, REPLAY_8
 from loom.worker.commands import sagas
 from loom.worker.commands.sagas import Sagas
 from loom.worker.replay.unwindings import Unwindings
@@ -245,9 +244,9 @@ def test_a_step_that_a_final_block_has_not_awaited_outlasts_a_later_failure():
 def test_a_block_is_refused_under_older_rules():
     async def script(env):
         await env.until("w", "blocked")
-        assert f"before the feature gate {REPLAY_8} was on" in (await env.client.why("w")).sentence
+        assert "began before Loom 0.4.0" in (await env.client.why("w")).sentence
 
-    assert play(buggy, script=script, features=tuple(set(FEATURES) - {REPLAY_8})) == End("blocked", [])
+    assert play(buggy, script=script, rules=7) == End("blocked", [])
 
 
 MUTANTS = {

@@ -10,7 +10,7 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_11
+from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom
 from loom.worker.commands.workflow_clock import WorkflowClock
 from loom.worker.workflow_state import WorkflowState
@@ -110,12 +110,12 @@ async def test_the_clock_includes_a_wait_for_a_worker(before, wait):
 
 
 @pytest.mark.parametrize("codec", [None, Reversed()], ids=["plain", "coded"])
-@pytest.mark.parametrize(("gates_off", "lag"), [((), 0), ((REPLAY_11,), HOUR)])
+@pytest.mark.parametrize(("rules", "lag"), [(REPLAY, 0), (10, HOUR)])
 @virtual
-async def test_the_clock_includes_a_delay_under_the_new_rules(gates_off, lag, codec):
+async def test_the_clock_includes_a_delay_under_the_new_rules(rules, lag, codec):
     async with Loom(codec=codec) as env:
         open_world(env)
-        env.memory.rows.features_on = tuple(set(FEATURES) - set(gates_off))
+        env.memory.rows.replay_rules = rules
         worker = env.work(reads)
 
         await env.client.start(reads.options(id="x", delay=HOUR))
@@ -265,7 +265,7 @@ async def test_a_late_reading_costs_no_commit_and_a_prompt_one_no_event():
 
 LATE = partial(test_the_clock_includes_a_wait_for_a_worker, before="", wait=wait_a_day)
 BID = test_a_bid_that_came_in_time_counts_after_an_outage
-OLD_RULES = partial(test_the_clock_includes_a_delay_under_the_new_rules, gates_off=[REPLAY_11], lag=HOUR, codec=None)
+OLD_RULES = partial(test_the_clock_includes_a_delay_under_the_new_rules, rules=10, lag=HOUR, codec=None)
 MUTANTS = (
     (WorkflowState, "read_clock", "not self.rules.reads_late_time", "False", OLD_RULES),
     (WorkflowState, "read_clock", "self._is_after_message", "False", BID),

@@ -16,8 +16,8 @@ import loom
 from loom.errors import NonDeterminism
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event
-from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_2
 from loom.kernel.model.heads import Head
+from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
 from loom.testing.histories import replay_events
 from loom.wire.codec import decode_answer
@@ -32,7 +32,7 @@ from tests.fixtures.sdk.programs import Effects, FaultyStore, completed_steps
 from tests.fixtures.sdk.trip import cancel_trip, make_trip
 
 LOGS = ROOT / "tests" / "unit" / "kernel" / "logs"
-OLD = (REDRIVES, REPLAY_2)
+OLD = 2
 
 
 async def work(n: int) -> int:
@@ -52,7 +52,7 @@ async def fifty_at_once(ctx: loom.Context) -> int:
     return sum(await ctx.gather(*(ctx.step("one", work, n) for n in range(50))))
 
 
-def count_appends(workflow: Any, features: tuple[str, ...] = FEATURES) -> int:
+def count_appends(workflow: Any, rules: int = REPLAY) -> int:
     """Return the number of appends from the start of a workflow to its result."""
     asked: Counter[str] = Counter()
 
@@ -63,7 +63,7 @@ def count_appends(workflow: Any, features: tuple[str, ...] = FEATURES) -> int:
 
     async def scenario():
         async with Loom() as env:
-            env.memory.rows.features_on = features
+            env.memory.rows.replay_rules = rules
             env.work(workflow, store=Counting(env.memory))
             await (await env.client.start(workflow.options(id="w"))).result(timeout=60)
 
@@ -103,7 +103,7 @@ def sleeps_beside_a_step(ctx: loom.Context, n: int) -> Any:
 SHAPES = [steps_gathered, steps_waited_for, steps_in_branches, sleeps_beside_a_step]
 
 
-def count_calls(shape: Callable[[loom.Context, int], Any], n: int, features: tuple[str, ...] = FEATURES) -> int:
+def count_calls(shape: Callable[[loom.Context, int], Any], n: int, rules: int = REPLAY) -> int:
     """Return the number of function calls for `n` of them, which does not depend on other processes."""
     calls = 0
 
@@ -113,7 +113,7 @@ def count_calls(shape: Callable[[loom.Context, int], Any], n: int, features: tup
 
     async def scenario():
         async with Loom() as env:
-            env.memory.rows.features_on = features
+            env.memory.rows.replay_rules = rules
             env.work(many)
             await (await env.client.start(many.options(id="w"))).result(timeout=60)
 
@@ -329,12 +329,12 @@ def test_a_park_names_the_cancel_request_that_the_workflow_has_seen():
 # --- kills before and after every write -------------------------------------------------------------------------------
 
 
-async def play_trip(at: int, act: str, features: tuple[str, ...]) -> tuple[FaultyStore, list[Event], Head, Effects]:
+async def play_trip(at: int, act: str, rules: int) -> tuple[FaultyStore, list[Event], Head, Effects]:
     """Run the trip with one crash. Return the store, the log, the head and the side effects."""
     effects, is_guided = Effects(seed=at), asyncio.Event()
     trip, hotel = make_trip(effects, is_guided)
     async with Loom() as env:
-        env.memory.rows.features_on = features
+        env.memory.rows.replay_rules = rules
         store = FaultyStore(env.memory, at, act)
         env.work(trip, hotel, store=store, ttl_ms=400)
         await env.client.start(trip.options(id="drawn"))
@@ -343,9 +343,9 @@ async def play_trip(at: int, act: str, features: tuple[str, ...]) -> tuple[Fault
         return store, list(env.memory.rows.log[1]), await env.client.get("drawn"), effects
 
 
-def check_killed_trip(at: int, act: str, features: tuple[str, ...]) -> None:
+def check_killed_trip(at: int, act: str, rules: int) -> None:
     """Assert that no recorded step ran again, and that others ran twice at most."""
-    store, log, head, effects = run_virtually(lambda: play_trip(at, act, features))
+    store, log, head, effects = run_virtually(lambda: play_trip(at, act, rules))
 
     recorded = completed_steps(store.log_then)
     ran = {key.partition("/")[2]: count for key, count in effects.ran.items() if key.startswith("drawn@")}
@@ -356,18 +356,18 @@ def check_killed_trip(at: int, act: str, features: tuple[str, ...]) -> None:
         assert [command for command in body.take_new_commands() if command.open] == []
 
 
-def check_kills_at_every_write(features: tuple[str, ...] = FEATURES) -> None:
-    store, *_ = run_virtually(lambda: play_trip(0, "", features))
+def check_kills_at_every_write(rules: int = REPLAY) -> None:
+    store, *_ = run_virtually(lambda: play_trip(0, "", rules))
     for at in range(1, store.writes + 1):
         for act in ("fail", "fail-done"):
-            check_killed_trip(at, act, features)
+            check_killed_trip(at, act, rules)
 
 
 @pytest.mark.exhaustive(every=2)
-@pytest.mark.parametrize("features", [FEATURES, OLD], ids=["newest-rules", "older-rules"])
-def test_a_worker_killed_at_any_write_repeats_only_unrecorded_steps(features: tuple[str, ...]):
+@pytest.mark.parametrize("rules", [REPLAY, OLD], ids=["newest-rules", "older-rules"])
+def test_a_worker_killed_at_any_write_repeats_only_unrecorded_steps(rules: int):
     """I53: steps, a sleep, a child and a cancel have the same result, and no recorded step runs again."""
-    check_kills_at_every_write(features)
+    check_kills_at_every_write(rules)
 
 
 # --- logs of older versions -------------------------------------------------------------------------------------------

@@ -10,13 +10,11 @@ import pytest
 import loom
 from loom.errors import Invalid, StoreUnavailable
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_5
 from loom.testing import Loom, run_virtually
 from loom.wire.codec import body_of
 from loom.wire.paths import BY_CALL
 from tests.fixtures.doubles.store_stub import StoreStub
 
-BEFORE = tuple(feature for feature in FEATURES if feature != REPLAY_5)
 charges = []
 
 
@@ -38,7 +36,7 @@ async def order(ctx: loom.Context) -> None:
     await asyncio.gather(ctx.run_child(ship), ctx.run_child(ship))
 
 
-def play(fault=None, features=FEATURES, **options):
+def play(fault=None, **options):
     """Run an order. Return the kinds in its log and the worker's calls for it. `fault(ask, call)` makes each call."""
     calls = []
     charges.clear()
@@ -50,7 +48,6 @@ def play(fault=None, features=FEATURES, **options):
             return await (fault(env.memory.ask, call) if fault else env.memory.ask(call))
 
         async with Loom() as env:
-            env.memory.rows.features_on = features
             store = StoreStub(env.memory)
             store.ask = ask
             env.work(order, ship, store=store, warm=None, **options)
@@ -74,14 +71,6 @@ def test_a_turn_needs_no_append_before_its_park_or_its_children_and_no_read():
     _, calls = play()
 
     assert Counter(c.name_of(type(call)) for call in calls) == {"append": 3, "park": 2, "start_children": 1}
-
-
-def test_a_worker_joins_no_calls_while_the_gate_is_off():
-    """An older store could get them. The log is the same."""
-    kinds, calls = play(features=BEFORE)
-
-    assert not any(map(is_new, calls))
-    assert kinds == play()[0]
 
 
 def test_a_worker_makes_separate_calls_if_an_older_store_is_back():

@@ -10,7 +10,6 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_8
 from loom.testing import Loom, run_virtually
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.leases import outages
@@ -40,13 +39,12 @@ async def order(ctx, seconds: list[float], fails_first: bool = False) -> list[in
     return await ctx.gather(*(pay(each, fails_first) for each in seconds))
 
 
-def play(script, *args, features=FEATURES):
+def play(script, *args):
     """Run the script a second after the start of an order. Return the order's result and the number of payments."""
 
     async def run():
         ledger.clear()
         async with Loom() as env:
-            env.memory.rows.features_on = features
             env.line = Line(env.memory)
             env.worker = env.work(order, store=env.line)
             await env.client.start(order.options(id="w"), *args)
@@ -67,10 +65,9 @@ def cut_for(seconds):
 
 
 @pytest.mark.exhaustive(every=3)
-@pytest.mark.parametrize("features", [FEATURES, tuple(set(FEATURES) - {REPLAY_8})], ids=["new", "upgrading"])
 @pytest.mark.parametrize("seconds", [15, 120, 1800])
-def test_results_outlast_an_outage(seconds, features):
-    assert play(cut_for(seconds), [2, 3, 30], features=features) == ([1, 2, 3], 3)
+def test_results_outlast_an_outage(seconds):
+    assert play(cut_for(seconds), [2, 3, 30]) == ([1, 2, 3], 3)
 
 
 @pytest.mark.exhaustive(every=3)
@@ -230,14 +227,14 @@ def test_results_beyond_the_bound_of_memory_are_lost_and_logged(monkeypatch, cap
 MUTANTS = {
     "a recorded result counts as written": (
         partial(rewrite, Steps, "rescue_results", "self._unwritten", "()"),
-        partial(test_results_outlast_an_outage, 120, FEATURES),
+        partial(test_results_outlast_an_outage, 120),
     ),
     "a retry keeps the short lease": (
         partial(rewrite, Steps, "begin", "self._log.has_short_lease", "False"),
         partial(test_a_step_has_the_whole_lease_from_its_beginning, True),
     ),
     "no append renews": (
-        partial(rewrite, OwnedLog, "_write", "self._rules.renews_with_appends", "False"),
+        partial(rewrite, OwnedLog, "_write", "self.has_short_lease and", "False and"),
         test_the_whole_lease_takes_no_call_of_its_own,
     ),
     "nothing is reserved": (
@@ -253,7 +250,7 @@ MUTANTS = {
         test_a_result_does_not_end_a_step_that_was_started_anew_after_a_failover,
     ),
     "each claim counts": (
-        partial(rewrite, Worker, "_take_back", "takes_back=self._gates.has_replay_8", "takes_back=False"),
+        partial(rewrite, Worker, "_take_back", "takes_back=True", "takes_back=False"),
         test_outages_during_one_step_quarantine_nothing,
     ),
 }

@@ -7,7 +7,6 @@ from collections import Counter
 import pytest
 
 import loom
-from loom.kernel.model.gates import FEATURES, REPLAY_2, REPLAY_3, REPLAY_4
 from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.store.blocked_steps import read_reasons
 from loom.reruns import DryReplay
@@ -77,10 +76,10 @@ async def beside_children(ctx: loom.Context, count: int = 6) -> int:
     return first + len(naps)
 
 
-def play(scenario, workflow, *args, features=FEATURES, **options):
+def play(scenario, workflow, *args, rules=REPLAY, **options):
     async def run():
         async with Loom() as env:
-            env.memory.rows.features_on = features
+            env.memory.rows.replay_rules = rules
             env.worker = env.work(workflow, document, nap, **options)
             return await scenario(env, await env.client.start(workflow.options(id="w"), *args))
 
@@ -122,8 +121,8 @@ def test_all_other_documents_are_done_before_the_resume(way, of):
 
 @pytest.mark.exhaustive(every=11)
 @WARM_OR_NOT
-@pytest.mark.parametrize("features", [(), (REPLAY_2,), (REPLAY_2, REPLAY_3), (REPLAY_2, REPLAY_3, REPLAY_4), FEATURES])
-def test_children_that_end_give_the_step_no_attempt(features, warm):
+@pytest.mark.parametrize("rules", [1, 2, 3, 4, REPLAY])
+def test_children_that_end_give_the_step_no_attempt(rules, warm):
     """Nor do their wakes count as owners that the step has killed. The log needs no newer worker than before."""
 
     async def scenario(env, execution):
@@ -136,10 +135,10 @@ def test_children_that_end_give_the_step_no_attempt(features, warm):
         )
         head = await env.until("w", "blocked")
         assert (tries[3], (await env.kinds("w")).count("CHILD_OUTCOME")) == (2, 6)
-        assert head.replay == (REPLAY if features == FEATURES else len(features) + 1)
+        assert head.replay == rules
         return await repair(env, execution)
 
-    assert play(scenario, beside_children, features=features, warm=warm) == 9
+    assert play(scenario, beside_children, rules=rules, warm=warm) == 9
 
 
 @pytest.mark.exhaustive(every=3)
@@ -271,7 +270,7 @@ def test_a_damaged_note_is_ignored(note):
 
 
 def with_children():
-    test_children_that_end_give_the_step_no_attempt(FEATURES, None)
+    test_children_that_end_give_the_step_no_attempt(REPLAY, None)
 
 
 MUTANTS = {

@@ -7,7 +7,7 @@ from contextlib import suppress
 import pytest
 
 import loom
-from loom.kernel.model.gates import FEATURES, REPLAY_7
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.rules import rates
 from loom.testing import Loom, run_virtually
 from loom.worker.event_loop.tasks import WorkflowTask
@@ -55,13 +55,13 @@ async def book(ctx, trip, work=None):
         raise
 
 
-def play(function, *, cancel_at=None, warm=COLD, features=FEATURES, others=()):
+def play(function, *, cancel_at=None, warm=COLD, rules=REPLAY, others=()):
     """Return the execution's head and its result, 500 seconds after its start."""
     workflow = loom.workflow(name="trips")(function)
 
     async def scenario():
         async with Loom() as env:
-            env.memory.rows.features_on = features
+            env.memory.rows.replay_rules = rules
             env.work(workflow, *others, warm=warm)
             started = await env.client.start(workflow.options(id="t"))
             await asyncio.sleep(cancel_at or 0)
@@ -247,9 +247,7 @@ def test_a_bug_blocks_without_a_cleanup():
 
 
 def test_a_log_with_older_rules_ends_at_once():
-    features = tuple(gate for gate in FEATURES if gate != REPLAY_7)
-
-    assert (play(in_map, cancel_at=10, features=features), ledger) == (("cancelled", None), [])
+    assert (play(in_map, cancel_at=10, rules=4), ledger) == (("cancelled", None), [])
 
 
 def list_all_tasks(self):

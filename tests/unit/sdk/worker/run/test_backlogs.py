@@ -11,10 +11,8 @@ from random import Random
 import pytest
 
 import loom
-from loom.errors import Invalid
 from loom.flow import Limit
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_9
 from loom.testing import Loom, run_virtually
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.replay.lost_owners import LostOwners
@@ -407,32 +405,15 @@ async def test_plain_workflows_make_no_further_call(site):
 
 
 @on_site
-async def test_without_the_gate_a_worker_sends_no_backlog_and_hands_nothing_back(site):
-    site.env.memory.rows.features_on = tuple(set(FEATURES) - {REPLAY_9})
-    await site.start(flood, 50, copies=3)
+async def test_a_worker_hands_nothing_back_whose_log_has_no_debts(site):
+    """Its next owner would assume that each waiting payment has begun."""
+    site.env.memory.rows.replay_rules = 7
+    jobs = await site.start(flood, 50, copies=4)
     site.work()
-    await asyncio.sleep(25)
 
-    assert await site.finish(await site.start(small)) <= 1.1 * STEP_S
-    assert ({getattr(call, "backlog", None) for call in site.calls}, site.list_handed_back()) == ({None}, [])
+    await site.finish(jobs)
 
-
-@on_site
-async def test_a_worker_goes_on_claiming_if_an_older_store_comes_back(site):
-    async def reject(call, ask=site.ask):
-        if getattr(call, "backlog", None):
-            raise Invalid("backlog is not known here")
-        return await ask(call)
-
-    site.ask = reject
-    await site.start(flood, 200)
-    site.work()
-    await asyncio.sleep(25)
-    [job] = await site.start(small)
-
-    await asyncio.sleep(2 * STEP_S)
-
-    assert site.begun[job.id]
+    assert [len({event.fence for event in log[1:]}) for log in site.env.memory.rows.log.values()] == [1] * 4
 
 
 @pytest.mark.parametrize("is_running", [True, False])
@@ -537,7 +518,7 @@ NEIGHBOUR = partial(test_a_neighbour_waits_for_about_one_step, options={"group":
 SHARE, STAY = test_four_workers_share_eight_jobs, test_some_fan_outs_are_not_handed_back
 ONCE = test_a_single_worker_hands_each_job_back_once_and_wastes_no_place
 PRIORITY = test_a_higher_priority_gets_all_places_but_one_for_each_neighbour
-GATE = test_without_the_gate_a_worker_sends_no_backlog_and_hands_nothing_back
+WITHOUT_DEBTS = test_a_worker_hands_nothing_back_whose_log_has_no_debts
 MUTANTS = (
     (Run, "count_unbegun", "maps.count_unbegun()", "0", MAPS),
     (Run, "count_unbegun", "self.places.is_wide", "True", test_narrow_maps_run_side_by_side),
@@ -574,13 +555,11 @@ MUTANTS = (
     (Backlogs, "_choose_surplus", "SURPLUS_STEPS_MIN", "0", partial(STAY, job=(flood, 4))),
     (Run, "_work", "steps.all_wait_for_places()", "True", partial(SHARE, arrival="together")),
     (Run, "can_leave", "self._waits.are_open", "False", partial(STAY, job=(hurried, 50))),
-    (Run, "can_leave", "instance.rules.records_waits", "True", GATE),
+    (Run, "can_leave", "instance.rules.keeps_debts", "True", WITHOUT_DEBTS),
     (Run, "_after_drain", "self._stopping.is_set()", "False", test_a_rolling_deploy_loses_no_owner),
     (Exits, "record_hand_back", "handed_back=True", "", partial(SHARE, arrival="together")),
     (LostOwners, "follow_hand_back", "event.fence !=", "None ==", test_owners_that_are_lost_after_a_hand_back_count),
-    (Worker, "_claim_for_free_place", "self._gates.has_replay_9", "True", GATE),
     (Worker, "_claim_for_free_place", "_while_full", "", test_a_worker_claims_again_as_soon_as_its_backlog_ends),
-    (Worker, "_poll", ", backlog=None", "", test_a_worker_goes_on_claiming_if_an_older_store_comes_back),
 )
 
 

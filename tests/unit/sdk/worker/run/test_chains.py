@@ -13,7 +13,6 @@ from loom.errors import Continuation, Deleted, Gone, NotFound
 from loom.ids import ExecutionId
 from loom.kernel import calls as c
 from loom.kernel.model.events import EventKind
-from loom.kernel.model.gates import REDRIVES
 from loom.kernel.model.raw_json import encode
 from loom.testing import Loom, run_virtually
 from loom.worker.commands.commands import Commands
@@ -335,7 +334,7 @@ def test_abandoned_children_stay_with_the_run_that_started_them():
     assert play(daily, 5, scenario=scenario) == (None, (5, 1))
 
 
-def test_chain_keeps_the_first_replay_rules_until_the_feature_is_enabled():
+def test_chain_under_the_first_replay_rules_has_their_keys():
     """I56: generated keys follow the log's rules, run after run."""
 
     @loom.workflow
@@ -348,7 +347,7 @@ def test_chain_keeps_the_first_replay_rules_until_the_feature_is_enabled():
 
     async def whole():
         async with Loom() as env:
-            env.memory.rows.features_on = (REDRIVES,)
+            env.memory.rows.replay_rules = 1
             env.work(two, echo)
             await env.client.start(two.options(id="w"))
             result = await env.client.result("w", timeout=60)

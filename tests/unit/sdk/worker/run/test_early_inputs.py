@@ -15,7 +15,6 @@ import pytest
 import loom
 from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_11
 from loom.stores.memory import MemoryEventStore
 from loom.worker.event_log import early_inputs
 from loom.worker.event_log.owned_log import OwnedLog
@@ -223,9 +222,8 @@ async def test_the_time_of_a_parent_is_not_before_that_of_its_child(env):
 async def test_some_messages_are_never_early(env, how):
     desk, values = Desk(env), [str(number) * (20_000 if how == "large" else 1) for number in SEVEN]
     if how == "older rules":
-        env.memory.rows.features_on = tuple(gate for gate in FEATURES if gate != REPLAY_11)
+        env.memory.rows.replay_rules = 2
     await desk.start(bills, how, values=values)
-    env.memory.rows.features_on = FEATURES
     if how == "cleanup":
         await asyncio.sleep(1)
         await desk.execution.cancel()
@@ -442,7 +440,7 @@ POISON = test_inputs_that_cost_their_owner_only_repeat_one_step
 THREAD = test_no_message_is_early_beside_a_thread_that_has_timed_out
 STILL_LOCAL = test_a_child_after_an_early_input_is_still_local
 MUTANTS = [
-    (OwnedLog, "allows_early_inputs", "not self._rules.takes_early_inputs", "False", NEVER("older rules")),
+    (OwnedLog, "allows_early_inputs", "not self._rules.hears_cancels", "False", NEVER("older rules")),
     (OwnedLog, "allows_early_inputs", "not self._pickup.is_first_owner", "False", POISON),
     (OwnedLog, "allows_early_inputs", "self._instance.debts.is_used", "False", NEVER("undo")),
     (OwnedLog, "allows_early_inputs", "self.cancel_seq is not None", "False", NEVER("cleanup")),

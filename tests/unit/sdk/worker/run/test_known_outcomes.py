@@ -6,7 +6,6 @@ import asyncio
 import pytest
 
 import loom
-from loom.kernel.model.gates import FEATURES, REPLAY_9
 from loom.worker.commands.debts import Debts
 from loom.worker.run.routed_steps import Router
 from loom.worker.run.run import Run
@@ -129,7 +128,7 @@ def test_a_final_error_only_speaks_for_its_own_attempt(story, queue):
 
 
 def test_an_older_run_keeps_its_rule():
-    assert play_answers([TimeoutError, loom.Fatal], None, features=tuple(set(FEATURES) - {REPLAY_9})) == {}
+    assert play_answers([TimeoutError, loom.Fatal], None, rules=7) == {}
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,6 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_8
 from loom.testing import Loom, run_virtually
 from loom.worker.run.local_children import STAY_S, ChildHost, LocalChildren
 from loom.worker.run.run import Run
@@ -98,10 +97,9 @@ class Host:
 
 
 @asynccontextmanager
-async def open_host(features=FEATURES, **options):
+async def open_host(**options):
     """Run a worker that has seen a short child."""
     async with Loom() as env:
-        env.memory.rows.features_on = features
         host = Host(env)
         host.worker = env.work(parent, child, store=host, **options)
         await host.run([SHORT])
@@ -145,14 +143,6 @@ async def test_a_parent_has_few_local_children(concurrency, most):
         for children in (most, most + 1):
             await host.run([SHORT] * children)
             assert host.count(c.StartChildren, "claim") == (children == most)
-
-
-@virtually
-async def test_nothing_is_claimed_before_the_gate_is_on():
-    async with open_host(tuple(set(FEATURES) - {REPLAY_8})) as host:
-        await host.run([SHORT])
-
-        assert not host.count(c.StartChildren, "claim")
 
 
 @virtually
@@ -295,7 +285,6 @@ MUTANTS = [
     (ChildHost, "leave", "steps_s < SHORT_S", "True", LAST(([0.2],))),
     (ChildHost, "leave", "child.last_seq == 1", "True", LAST(([SHORT], "sleep"))),
     (ChildHost, "choose_terms", "> room", "> 99", partial(test_a_parent_has_few_local_children, 3, 3)),
-    (ChildHost, "choose_terms", "has_replay_8", "has_replay_7", test_nothing_is_claimed_before_the_gate_is_on),
     (LocalChildren, "_add", "STAY_S", "99", test_a_parent_stays_only_for_a_moment),
     (LocalChildren, "count_stay_s", "is_listening = False", "is_listening = True", PARKS("timer")),
     (LocalChildren, "count_stay_s", "not has_other_waits", "True", PARKS("timer")),

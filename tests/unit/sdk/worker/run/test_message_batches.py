@@ -12,7 +12,6 @@ import pytest
 import loom
 from loom.kernel import calls as c
 from loom.kernel.explain.timeline.fold import Timeline
-from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_7
 from loom.kernel.model.store_limits import Limits
 from loom.reruns import DryReplay
 from loom.testing import Loom, run_virtually
@@ -371,14 +370,11 @@ async def test_why_the_timeline_and_the_audit_know_a_batch(env):
     assert [(row.kind, row.text) for row in timeline.rows.values()][:-1] == [("message", "1"), ("message", "2")]
 
 
-@pytest.mark.parametrize("before", [(REDRIVES,), tuple(set(FEATURES) - {REPLAY_7})], ids=["first rules", "rules 4"])
+@pytest.mark.parametrize("rules", [1, 4])
 @virtually
-async def test_a_batch_waits_for_its_gate(env, before):
-    env.memory.rows.features_on = before
+async def test_a_log_of_earlier_rules_gets_a_batch(env, rules):
+    env.memory.rows.replay_rules = rules
     execution = await start(env, collect, 2, 5)
     await send(env, 1)
 
-    assert "need the gate replay-7" in (await env.until("w", "blocked")).waits[0].operator.reason
-    env.memory.rows.features_on = FEATURES
-    await env.client.resume("w")
     assert await execution.result() == [[1]]

@@ -10,7 +10,7 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_10, REPLAY_11
+from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
 from loom.worker.received import Received
 
@@ -33,13 +33,12 @@ async def send_all(env, names=SENT):
         await env.client.send("w", name, number)
 
 
-def play(workflow, *args, before=None, meanwhile=None, features=None):
+def play(workflow, *args, before=None, meanwhile=None, rules=REPLAY):
     """Return the result. `before(env)` runs before there is a worker, and `meanwhile(env)` beside it."""
 
     async def whole():
         async with Loom() as env:
-            if features is not None:
-                env.memory.rows.features_on = features
+            env.memory.rows.replay_rules = rules
             await env.client.start(workflow.options(id="w"), *args)
             if before:
                 await before(env)
@@ -68,9 +67,9 @@ async def collect(ctx, count, between=None, got=()):
 
 @pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("between", [None, "step", "sleep", "continue"])
-@pytest.mark.parametrize("features", [None, (REDRIVES,)], ids=["newest rules", "first rules"])
-def test_messages_of_several_names_come_in_the_order_of_arrival(between, features):
-    assert play(collect, len(SENT), between, before=send_all, features=features) == IN_ORDER
+@pytest.mark.parametrize("rules", [REPLAY, 1], ids=["newest rules", "first rules"])
+def test_messages_of_several_names_come_in_the_order_of_arrival(between, rules):
+    assert play(collect, len(SENT), between, before=send_all, rules=rules) == IN_ORDER
 
 
 def test_a_message_of_any_name_ends_the_park():
@@ -250,13 +249,8 @@ def count_calls(calls, names):
     return fill
 
 
-@pytest.mark.parametrize(
-    ("off", "least", "most"), [((), 100, 130), ((REPLAY_11,), 200, 230), ((REPLAY_10, REPLAY_11), 300, 320)]
-)
-def test_a_waiting_message_and_its_step_need_one_call_and_few_reads(off, least, most):
-    """A store of 0.5.0 wouldn't return a message that travels with a result, so the result goes alone there."""
+def test_a_waiting_message_and_its_step_need_one_call_and_few_reads():
     calls = Counter()
-    features = tuple(gate for gate in FEATURES if gate not in off)
 
     async def echo(value):
         return value
@@ -265,8 +259,8 @@ def test_a_waiting_message_and_its_step_need_one_call_and_few_reads(off, least, 
     async def backlog(ctx):
         return [await ctx.step("echo", echo, await ctx.receive("job")) for _ in range(100)]
 
-    assert play(backlog, before=count_calls(calls, ["job"] * 100), features=features) == list(range(100))
-    assert least <= calls.total() <= most, calls
+    assert play(backlog, before=count_calls(calls, ["job"] * 100)) == list(range(100))
+    assert 100 <= calls.total() <= 130, calls
 
 
 def test_a_result_is_kept_if_the_message_that_it_travels_with_is_withdrawn():

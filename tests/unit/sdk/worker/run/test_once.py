@@ -8,7 +8,6 @@ import pytest
 
 import loom
 from loom.errors import IllegalTransition, Invalid
-from loom.kernel import calls as c
 from loom.kernel.reruns import rules
 from loom.worker.attempts.attempts import Attempts
 from tests.fixtures.console_forms import browse, make_app, open_sheet
@@ -261,10 +260,10 @@ async def test_it_is_refused_inside_a_step_and_beside_a_transaction(env):
 
 @virtually
 async def test_it_is_refused_under_older_rules(env):
-    await env.client.store.ask(c.SwitchFeature(name="replay-8", on=False))
+    env.memory.rows.replay_rules = 7
 
     assert (await begin(env, sms), SENT) == ("blocked", [])
-    assert "replay-8" in await read_reason(env)
+    assert "Loom 0.4.0 or later" in await read_reason(env)
 
 
 @virtually

@@ -3,21 +3,17 @@
 
 import asyncio
 from collections import Counter
-from dataclasses import replace
 from itertools import pairwise
 from types import SimpleNamespace
 
 import pytest
 
 import loom
-from loom.errors import FleetBehind, MessageTimeout, StoreUnavailable
+from loom.errors import MessageTimeout, StoreUnavailable
 from loom.flow import Limit
 from loom.kernel import calls as c
-from loom.kernel.model.gates import REPLAY_11
-from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.store.pauses import WAKE_MS, put_off
 from loom.worker.commands.commands import Command
-from loom.worker.event_log.gates import Gates
 from loom.worker.run import pause_list
 from loom.worker.run.held_steps import HeldSteps, check_attempt, locate_pause
 from loom.worker.run.starter import Starter
@@ -193,20 +189,6 @@ async def test_a_pause_holds_its_own_namespace_and_no_other_of_the_worker(env, f
     await clients["a"].unpause(step="send")
     await asyncio.sleep(60)
     assert sorted(name for name in list_names() if name != "send") == [*range(5), *range(100, 105)]
-
-
-@on_loom
-async def test_a_gate_that_one_namespace_has_found_on_counts_for_the_list_of_another(env):
-    head = await env.client.get((await env.client.start(part, 1)).id)
-    await env.client.pause(step="send")
-    gates = Gates(env.memory)
-    gates.forget()
-    ours, theirs = (pause_list.PauseList(env.memory, name, gates, 60_000) for name in ("default", "other"))
-    assert not (await ours.read(replace(head, replay=ReplayFor.PAUSES - 1))).items
-
-    await theirs.read(head)
-
-    assert (await ours.read(head)).items
 
 
 @on_loom
@@ -664,7 +646,7 @@ async def open_list(env, read_s):
 
     head = await env.client.get((await env.client.start(part, 1)).id)
     store = SimpleNamespace(ask=env.memory.ask)
-    pauses = pause_list.PauseList(store, "default", Gates(env.memory), 60_000)
+    pauses = pause_list.PauseList(store, "default", 60_000)
     await pauses.read(head)
     store.ask = ask
     return pauses, head
@@ -801,34 +783,6 @@ async def test_a_worker_that_cannot_read_goes_on_with_its_last_list_for_one_leas
     await env.until("m", "completed")
 
 
-@on_loom
-async def test_a_worker_reads_no_pauses_until_the_gate_is_on(env):
-    """A full worker doesn't poll, and still sees the gate within a minute."""
-
-    @loom.workflow
-    async def endless(ctx: loom.Context) -> None:
-        for number in range(200):
-            await send(number)
-
-    await env.memory.ask(c.SwitchFeature(name=REPLAY_11, on=False))
-    calls = count_calls(env)
-    env.work(endless, concurrency=1)
-    await env.client.start(endless.options(id="o"))
-    await asyncio.sleep(10)
-    with pytest.raises(FleetBehind, match=REPLAY_11):
-        await env.client.pause("o", force=True)
-    assert not calls["ListPauses"]
-
-    await env.memory.ask(c.SwitchFeature(name=REPLAY_11, on=True))
-    await asyncio.sleep(60)
-    await env.client.pause("o")
-    paused_at = now()
-    await asyncio.sleep(60)
-
-    assert ledger[-1][1] < paused_at
-    assert (await env.client.get("o")).replay == ReplayFor.PAUSES
-
-
 @pytest.mark.parametrize("arguments", [{}, {"step": "a", "workflow": "b"}, {"step": ship}])
 @on_loom
 async def test_a_pause_needs_one_name(env, arguments):
@@ -849,13 +803,6 @@ MUTANTS = {
         "PauseList(self._store, 'b',",
         test_a_pause_holds_its_own_namespace_and_no_other_of_the_worker,
         {"first": "a"},
-    ),
-    "list from before the gate": (
-        pause_list.PauseList.read,
-        "if self._was_gate_off",
-        "if False",
-        test_a_gate_that_one_namespace_has_found_on_counts_for_the_list_of_another,
-        {},
     ),
     "timeouts fire": (
         StoppedTimeouts.locate_look,

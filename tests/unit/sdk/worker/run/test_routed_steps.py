@@ -20,7 +20,6 @@ from loom.flow import Limit
 from loom.kernel import calls as c
 from loom.kernel.explain.timeline.fold import Timeline
 from loom.kernel.explain.timeline.present import list_rows
-from loom.kernel.model.gates import REPLAY_7
 from loom.kernel.reruns import routed_steps as in_reruns
 from loom.reruns import DryReplay
 from loom.stores.timer_store import MemoryTimerStore
@@ -777,14 +776,9 @@ async def test_the_last_worker_of_a_queue_delivers_the_result_of_its_last_step(e
 
 
 @virtually
-async def test_an_older_log_blocks_until_the_gate_is_on_and_then_keeps_older_workers_away(env):
-    await env.memory.ask(c.SwitchFeature(name=REPLAY_7, on=False))
+async def test_a_log_of_earlier_rules_gets_a_step_with_a_queue(env):
+    env.memory.rows.replay_rules = 4
     execution = await start(env, train_once, train)
-    await env.until("job", "blocked", "completed")
-    assert "needs the gate replay-7" in (await env.client.why("job")).sentence
-
-    await env.memory.ask(c.SwitchFeature(name=REPLAY_7, on=True))
-    await env.client.resume("job")
 
     assert await execution.result() == "A"
     head = await env.client.get("job")
@@ -847,10 +841,6 @@ MUTANTS = {
         lambda: test_a_terminated_child_moves_its_step_only_if_that_has_left_the_queue(
             new=local_train, status="completed"
         ),
-    ),
-    "no gate": (
-        (routing.Router, "_mark_log", do_nothing),
-        test_an_older_log_blocks_until_the_gate_is_on_and_then_keeps_older_workers_away,
     ),
 }
 

@@ -10,7 +10,7 @@ import pytest
 import loom
 from loom.client.cleanups import Cleanups
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_8, REPLAY_9
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.rules import again
 from loom.kernel.store.unawaited_steps import REF
 from loom.worker.run.run import Run
@@ -20,7 +20,6 @@ from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.sdk.bank import MINUTE, Bank, End, charge, do, pay, play, refund, sold_out
 
-RULES_7 = tuple(gate for gate in FEATURES if gate not in (REPLAY_8, REPLAY_9))
 AGAIN = loom.workflow_ref("order").options(id="w", if_exists="again")
 
 
@@ -52,11 +51,11 @@ async def continuing(ctx):
         await ctx.continue_as_new()
 
 
-@pytest.mark.parametrize("features", [FEATURES, RULES_7], ids=["new", "old"])
+@pytest.mark.parametrize("rules", [REPLAY, 7], ids=["new", "old"])
 @pytest.mark.parametrize(("at", "down"), [(6.1, 0), (30, MINUTE)], ids=["running", "parked"])
-def test_a_start_during_the_undos_of_a_failure_gets_a_new_run(at, down, features):
+def test_a_start_during_the_undos_of_a_failure_gets_a_new_run(at, down, rules):
     """A start before the failure joins the first run, and a later one the run that waits."""
-    end = start_again(failing, 3, at, at + 0.1, down={"refund a": down}, features=features)
+    end = start_again(failing, 3, at, at + 0.1, down={"refund a": down}, rules=rules)
 
     assert end == ([False, True, False], ["charge a", "refund a"] * 2)
 
@@ -248,7 +247,7 @@ MUTANTS = {
     ),
     "the undos begin before the note": (
         partial(rewrite, Run, "_wind_down", "end.cause is Cause.FAILURE and", "False and"),
-        partial(test_a_start_during_the_undos_of_a_failure_gets_a_new_run, 6.1, 0, FEATURES),
+        partial(test_a_start_during_the_undos_of_a_failure_gets_a_new_run, 6.1, 0, REPLAY),
     ),
     "each note is late": (
         partial(rewrite, UnawaitedNotice, "_begin", "owned.head.is_serial", "False"),

@@ -10,7 +10,7 @@ import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REPLAY_8
+from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
 from loom.worker.run.run import Run
 from loom.worker.run.step_states import FATES, OLD_FATES, Cause, Fate, StepState
@@ -109,7 +109,7 @@ class Scene:
                 await self.work(ctx, step, worker)
 
         async with Loom() as env:
-            env.memory.rows.features_on = tuple(each for each in FEATURES if each != REPLAY_8 or not self.is_old)
+            env.memory.rows.replay_rules = 7 if self.is_old else REPLAY
             if self.state is StepState.QUEUE:
                 env.work(step, queue="far")
             worker = env.work(job, drain_ms=DRAIN_S * 1000, concurrency=1 if self.state is StepState.PLACE else 9)

@@ -1,18 +1,29 @@
-"""The gate `unawaited-steps`, and what Loom shows while a run that has returned waits for a step."""
+"""Runs of 0.3.0 that leave steps behind, and what Loom shows while a run that has returned waits for a step."""
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
+from dataclasses import replace
 
 import pytest
 
 import loom
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, UNAWAITED_STEPS
+from loom.stores.memory import Rows
 from loom.worker.run.steps import Steps
+from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.sdk.bank import HOUR, MINUTE, End, charge, deploy, do, pay, play
 
-OFF = tuple(each for each in FEATURES if each != UNAWAITED_STEPS)
+
+def play_skipping(function, *others, **options):
+    """Play with heads that have `skips_unawaited`, as earlier releases have stored them."""
+    write_head = Rows._write_head
+
+    def write_marked(rows, head):
+        write_head(rows, replace(head, skips_unawaited=True))
+
+    with patch_function("_write_head", write_marked, Rows)():
+        return play(function, *others, **options)
 
 
 @loom.step
@@ -39,18 +50,18 @@ async def locked_in_a_handler(ctx):
 
 
 @pytest.mark.parametrize("order", [locked, locked_and_continued, locked_in_a_handler])
-def test_without_the_gate_an_endless_step_holds_up_no_run(order):
-    end = play(order, features=OFF)
+def test_in_such_a_run_an_endless_step_holds_up_no_run(order):
+    end = play_skipping(order)
 
     assert (end.status, end.debts, end.seconds < 2 * MINUTE) == ("completed", {}, True)
 
 
-def test_without_the_gate_an_unawaited_step_gets_no_retry():
+def test_in_such_a_run_an_unawaited_step_gets_no_retry():
     async def order(ctx):
         do("mail")
         await do("work")
 
-    assert play(order, features=OFF, down={"mail": 30}) == End("completed", ["work"])
+    assert play_skipping(order, down={"mail": 30}) == End("completed", ["work"])
 
 
 CALLS = {
@@ -61,15 +72,15 @@ CALLS = {
 
 
 @pytest.mark.parametrize("call", CALLS)
-def test_without_the_gate_some_steps_are_awaited_all_the_same(call):
+def test_in_such_a_run_some_steps_are_awaited_all_the_same(call):
     async def order(ctx):
         CALLS[call]()
         await locked(ctx)
 
-    assert 5 * MINUTE <= play(order, features=OFF).seconds < 7 * MINUTE
+    assert 5 * MINUTE <= play_skipping(order).seconds < 7 * MINUTE
 
 
-def test_without_the_gate_a_strict_workflow_waits():
+def test_in_such_a_run_a_strict_workflow_waits():
     @loom.workflow(strict=True)
     async def strict(ctx):
         lock = keep_lock()
@@ -79,16 +90,11 @@ def test_without_the_gate_a_strict_workflow_waits():
     async def order(ctx):
         await ctx.run_child(strict)
 
-    assert play(order, strict, features=OFF).seconds >= HOUR / 2
+    assert play_skipping(order, strict).seconds >= HOUR / 2
 
 
-@pytest.mark.exhaustive(every=3)
-@pytest.mark.parametrize("was_on", [True, False])
-def test_a_run_keeps_the_choice_that_it_began_with(was_on):
-    async def script(env):
-        await env.memory.ask(c.SwitchFeature(name=UNAWAITED_STEPS, on=not was_on))
-
-    assert (play(locked, script=script, features=FEATURES if was_on else OFF).seconds >= HOUR / 2) == was_on
+def test_a_new_run_waits_for_the_step():
+    assert play(locked).seconds >= HOUR / 2
 
 
 async def list_needs(env):
@@ -142,16 +148,16 @@ def test_a_parked_wait_is_named_too(options):
 @pytest.mark.parametrize(
     ("method", "old", "new", "test", "argument"),
     [
-        ("fate_of", "self._awaits_all", "True", test_without_the_gate_an_endless_step_holds_up_no_run, locked),
-        ("fate_of", "self._awaits_all", "False", test_a_run_keeps_the_choice_that_it_began_with, True),
+        ("fate_of", "self._awaits_all", "True", test_in_such_a_run_an_endless_step_holds_up_no_run, locked),
+        ("fate_of", "self._awaits_all", "False", lambda _: test_a_new_run_waits_for_the_step(), None),
         (
             "fate_of",
             "is_always_awaited(step)",
             "False",
-            test_without_the_gate_some_steps_are_awaited_all_the_same,
+            test_in_such_a_run_some_steps_are_awaited_all_the_same,
             "once",
         ),
-        ("sort_out", "instance.was_cancelled", "True", test_without_the_gate_an_endless_step_holds_up_no_run, locked),
+        ("sort_out", "instance.was_cancelled", "True", test_in_such_a_run_an_endless_step_holds_up_no_run, locked),
     ],
 )
 def test_each_guard_is_needed(method, old, new, test, argument):

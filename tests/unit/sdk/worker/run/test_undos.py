@@ -10,7 +10,7 @@ import pytest
 
 import loom
 from loom.errors import IllegalTransition
-from loom.kernel.model.gates import FEATURES, REPLAY_7, REPLAY_8
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.reruns import cuts, rules
 from loom.reruns import DryReplay
@@ -25,15 +25,15 @@ HOUR = 3600
 
 ledger: dict[str, str] = {}  # by idempotency key, as a payment service keeps it
 down: set[str] = set()
-gates_off: set[str] = set()
+newest = {"rules": REPLAY}
 
 
-@pytest.fixture(autouse=True, params=[7, 8])
+@pytest.fixture(autouse=True, params=[7, REPLAY])
 def replay(request):
     """Run each test with and without debts in the log."""
     ledger.clear()
     down.clear()
-    (gates_off.add if request.param == 7 else gates_off.discard)(REPLAY_8)
+    newest["rules"] = request.param
 
 
 def book(entry):
@@ -85,10 +85,10 @@ async def order(ctx: loom.Context, wait_s: float = 0, response_s: float = 1) -> 
 UNDONE = ["charge a", "charge b", "refund b", "refund a"]
 
 
-def play(scenario, workflow, *args, features=FEATURES, limits=None, **options):
+def play(scenario, workflow, *args, rules=REPLAY, limits=None, **options):
     async def run():
         async with Loom(limits) as env:
-            env.memory.rows.features_on = tuple(each for each in features if each not in gates_off)
+            env.memory.rows.replay_rules = min(rules, newest["rules"])
             env.worker = env.work(workflow, **options)
             return await scenario(env, await env.client.start(workflow.options(id="w"), *args))
 
@@ -112,11 +112,11 @@ def test_a_workflow_that_completes_undoes_nothing():
     assert play(to_its_end, order) == ("completed", ["charge a", "charge b", "ship"])
 
 
-@pytest.mark.parametrize("features", [FEATURES, tuple(set(FEATURES) - {REPLAY_7}), ()])
-def test_a_failure_undoes_the_steps_in_reverse_order(features):
+@pytest.mark.parametrize("rules", [REPLAY, 4, 1])
+def test_a_failure_undoes_the_steps_in_reverse_order(rules):
     down.add("ship")
 
-    assert play(to_its_end, order, features=features) == ("failed", UNDONE)
+    assert play(to_its_end, order, rules=rules) == ("failed", UNDONE)
 
 
 @pytest.mark.parametrize("warm", [Warm(age_ms=None, events_min=0), None], ids=["warm", "replayed"])
@@ -336,7 +336,8 @@ def test_code_that_succeeds_after_undos_have_begun_is_blocked():
         await env.client.resume("w")
         return await to_its_end(env)
 
-    assert play(scenario, order) == ("blocked", UNDONE if gates_off else UNDONE[:-1])  # with debts, before any undo
+    # With debts, it blocks before any undo.
+    assert play(scenario, order) == ("blocked", UNDONE if newest["rules"] == 7 else UNDONE[:-1])
 
 
 @pytest.mark.exhaustive(every=3)

@@ -9,12 +9,11 @@ import pytest
 from opentelemetry import trace
 
 import loom
-from loom.errors import Invalid, NonDeterminism
+from loom.errors import NonDeterminism
 from loom.kernel import calls as c
-from loom.kernel.model.gates import FEATURES, REDRIVES, REPLAY_2, REPLAY_5
+from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
 from loom.worker.event_log import segments
-from loom.worker.event_log.gates import REFRESH_S
 from loom.worker.run.run import Run
 from loom.worker.warm import Warm
 from tests.fixtures.doubles.store_stub import StoreStub
@@ -36,10 +35,10 @@ async def new_chat(ctx: loom.Context) -> list[str]:
     return await converse(ctx, "1")
 
 
-@pytest.mark.parametrize(("warm", "features"), [(None, FEATURES), (Warm(), FEATURES), (ALWAYS, (REDRIVES, REPLAY_2))])
+@pytest.mark.parametrize(("warm", "rules"), [(None, REPLAY), (Warm(), REPLAY), (ALWAYS, 2)])
 @virtually
-async def test_each_wake_replays_without_a_cache_with_a_short_log_and_under_old_rules(env, warm, features):
-    env.memory.rows.features_on = features
+async def test_each_wake_replays_without_a_cache_with_a_short_log_and_under_old_rules(env, warm, rules):
+    env.memory.rows.replay_rules = rules
     env.work(chat, warm=warm)
     await start(env)
 
@@ -147,34 +146,6 @@ async def test_a_claim_that_overtakes_the_response_to_its_park_is_warm(env):
     await start(env)
     await say(env, "a", times=3)
 
-    assert begun["0"] == 1
-
-
-@virtually
-async def test_a_worker_asks_for_tails_only_while_every_store_knows_them(env):
-    """It follows an upgrade, and a return to the version before."""
-    asked, is_old = [], True
-
-    async def claim(call):
-        if is_old and call.tails_from is not None:
-            raise Invalid("unknown field tails_from")
-        asked.append(call.tails_from)
-        return await env.memory.ask(call)
-
-    env.memory.rows.features_on = old = tuple(set(FEATURES) - {REPLAY_5})
-    env.work(chat, store=StoreStub(env.memory, claim_runnable=claim), warm=ALWAYS)
-    await start(env)
-    await say(env, "a")
-    assert set(asked) == {None}
-
-    env.memory.rows.features_on, is_old = FEATURES, False
-    await asyncio.sleep(REFRESH_S)
-    await say(env, "b", times=3)
-    assert asked[-1] == 0
-
-    env.memory.rows.features_on, is_old = old, True
-    await say(env, "c", times=3)
-    assert asked[-1] is None
     assert begun["0"] == 1
 
 

@@ -9,7 +9,6 @@ from functools import partial
 import pytest
 
 import loom
-from loom.kernel.model.gates import FEATURES, REPLAY_11
 from loom.testing import Loom, run_virtually
 from loom.worker.attempts.attempts import RunningAttempt
 from loom.worker.process import step_workflows
@@ -55,7 +54,7 @@ async def on_queue(code):
 STEPS = pytest.mark.parametrize("step", [in_thread, on_loop, in_task, in_task_group, on_queue], ids=lambda s: s.name)
 
 
-def play(step, code, *, gates_off=(), **options):
+def play(step, code, **options):
     """Return the sentence of `loom why` after an hour."""
     ledger.clear()
 
@@ -65,7 +64,6 @@ def play(step, code, *, gates_off=(), **options):
 
     async def run():
         async with Loom() as env:
-            env.memory.rows.features_on = tuple(set(FEATURES) - set(gates_off))
             env.work(backup)
             env.work(on_queue, queue="far")
             await env.client.start(backup.options(id="x"))
@@ -94,11 +92,6 @@ def test_a_clean_exit_fails_if_bugs_do(step):
 @STEPS
 def test_an_exit_with_an_error_is_retried(step):
     assert play(step, 2).startswith("x failed")
-    assert ledger == ["dump"] * 5
-
-
-def test_an_execution_with_earlier_rules_retries_a_clean_exit():
-    assert play(on_loop, 0, gates_off=[REPLAY_11]).startswith("x failed")
     assert ledger == ["dump"] * 5
 
 
@@ -134,12 +127,6 @@ BLOCKS, FAILS = partial(test_a_clean_exit_blocks_after_one_attempt, on_loop, 0),
 MUTANTS = (
     (RunningAttempt.blocks, "self._has_exited(error)", "False", BLOCKS),
     (RunningAttempt._overrules_policy, "self._has_exited(error)", "False", partial(FAILS, on_loop)),
-    (
-        RunningAttempt._has_exited,
-        "rules.blocks_after_exit",
-        "True",
-        test_an_execution_with_earlier_rules_retries_a_clean_exit,
-    ),
     (is_clean_exit, "error.code in (None, 0)", "True", partial(test_an_exit_with_an_error_is_retried, on_loop)),
     (step_workflows._call_step, 'call.get("on_bug") != "fail"', "True", partial(FAILS, on_queue)),
 )

@@ -139,14 +139,16 @@ def test_each_owner_uses_its_own_instance():
 
 
 def test_a_step_is_not_passed_to_ctx_step():
-    """There is one way to run a step, and the warning shows it."""
+    """It would run without its options, so a step with `retry=None` would be retried."""
 
     @loom.workflow
     async def pay(ctx: loom.Context) -> str:
-        return await ctx.step("pay", Till("till").charge, 5)
+        try:
+            return await ctx.step("pay", Till("till").charge, 5)
+        except TypeError as error:
+            return str(error)
 
-    with pytest.warns(DeprecationWarning, match=r"write step\(\.\.\.\)"):
-        assert "till" in play(pay)[0]
+    assert "call it directly" in play(pay)[0]
 
 
 def test_this_step_is_refused_in_a_workflow_function():
