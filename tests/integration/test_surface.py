@@ -5,12 +5,10 @@ from __future__ import annotations
 import tomllib
 from functools import cache
 from importlib import import_module
-from pathlib import Path
 
 import pytest
 
 import loom
-from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
 from tests.compatibility.records import LAST_RELEASE, read_released
 from tests.compatibility.surface.facts import collect, list_breaks

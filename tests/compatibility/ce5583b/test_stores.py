@@ -17,6 +17,7 @@ from pydantic import TypeAdapter
 
 import loom
 from loom.kernel import calls as c
+from loom.kernel.model.gates import SETTLED
 from loom.retention.archives import Manifest
 from loom_cli.commands.doctor.checks.database import check_database
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
@@ -165,7 +166,6 @@ async def test_executions_in_a_folder_finish(folder):
         await finish_executions(url)
         manifest = read_retention(url)
         written = run_loom("archive", "get", "archived", "--url", url, cwd=folder)
-        run_loom("features", "on", "replay-7", "--url", url, cwd=folder)
         erased = run_loom("erase", "archived", "--yes", "--url", url, cwd=folder)
 
     assert written.stdout.count("\n") == 1 + manifest.events
@@ -183,14 +183,14 @@ def test_upgraded_file_has_the_schema_of_a_new_one(folder, tmp_path, name):
 
 
 def test_upgrade_of_a_file_rewrites_no_event_and_turns_on_no_feature(folder):
-    """Logs are never changed, and the operator decides about feature gates."""
+    """Logs are never changed, and the new gate waits for the last old worker."""
     path = folder / "event-store.db"
     before = fetch(path, "SELECT * FROM events")
 
     open_and_close(path)
 
     assert fetch(path, "SELECT * FROM events") == [(*row, None) for row in before]  # the new column `types`
-    assert fetch(path, "SELECT features FROM store") == [('["redrives"]',)]
+    assert set(json.loads(fetch(path, "SELECT features FROM store")[0][0])) == set(SETTLED)
 
 
 KILLED = """

@@ -71,19 +71,6 @@ async def test_old_database_is_upgraded_and_keeps_its_rows(postgres: Postgres, n
     assert [(len(listed.items),)] == stored != [(0,)]
 
 
-async def test_older_programs_can_call_upgraded_functions(postgres: Postgres, name: str) -> None:
-    """During a rolling upgrade old programs call new functions, so they may leave out newer parameters."""
-    url = postgres.database_url(name)
-    had_start_v1 = await fetch(url, "SELECT 1 FROM pg_proc WHERE proname = 'start_v1'")
-    await migrate(url, SCHEMAS)
-
-    named = await fetch(url, "SELECT proname, count(*) FROM pg_proc WHERE proname LIKE '%\\_v1' GROUP BY 1")
-    started = "SELECT traceparent FROM event_store.start_v1('n', 'e', 7, 'w', '0', 'q', '{}', NULL, NULL, 'b', 'd')"
-
-    assert {count for _, count in named} == {1}
-    assert not had_start_v1 or await fetch(url, started) == [(None,)]
-
-
 async def test_changed_migration_is_detected(postgres: Postgres, name: str) -> None:
     """A changed checksum of a released migration is detected."""
     await postgres.execute("UPDATE loom.migrations SET checksum = 'x' WHERE schema = 'timers'", name)

@@ -94,12 +94,12 @@ async def test_jobs_of_the_last_release_are_upgraded_as_the_manual_says(postgres
     commands = [shlex.split(line, comments=True)[1:] for line in block.splitlines() if line.startswith("loom ")]
     printed = io.StringIO()
 
-    async with restored_database(postgres, POSTGRES / f"{RELEASED['60b9918'][0]}.sql.xz") as name:
+    async with restored_database(postgres, POSTGRES / f"{RELEASED['05f117c'][0]}.sql.xz") as name:
         url = postgres.database_url(name)
         monkeypatch.setenv("LOOM_URL", url.replace("postgresql://", "postgresql+asyncpg://") + "?ssl=prefer")
         codes = [await run(words, connect, printed, printed) for words in (["features"], *commands, ["features"])]
 
-    assert codes == [7, 0, 0, 0], printed.getvalue()
+    assert codes == [7, 0, 0], printed.getvalue()
     assert "run `loom migrate --embedded`" in printed.getvalue()
     assert "event store's port" not in printed.getvalue()
 

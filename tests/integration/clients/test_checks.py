@@ -9,7 +9,6 @@ import pytest
 from pydantic.json_schema import SkipJsonSchema
 
 import loom
-from loom.errors import NO_ROUTE, NotFound
 from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
 from loom_cli.frame.command import connect
@@ -122,29 +121,6 @@ async def test_commands_list_workflows_and_only_warn():
     assert "did you mean 'greet'" in misspelt[2]
     assert "name is missing" in unfit[2]
     assert "match" not in fit[2]
-
-
-async def test_a_worker_works_with_a_server_that_has_no_descriptions(caplog):
-    """It logs no warning, and stops when it is asked to."""
-    refused = asyncio.Event()
-
-    class Older(MemoryEventStore):
-        async def ask(self, call):
-            if isinstance(call, c.DescribeWorkflows):
-                refused.set()
-                raise NotFound(NO_ROUTE)
-            return await super().ask(call)
-
-    async with open_door(store=Older()) as http:
-        worker = loom.Worker(url_of(http), [greet], poll_wait_ms=50)
-        running = asyncio.create_task(worker.run())
-        await refused.wait()
-        response = await http.post("/workflows/greet?wait=30s", json=["Ada"])
-        worker.stop()
-        await running
-
-    assert response.json()["result"] == "Hello, Ada"
-    assert [record.message for record in caplog.records if record.name.startswith("loom.worker")] == []
 
 
 async def test_old_routes_name_all_missing_fields_and_why_nothing_runs():

@@ -3,13 +3,11 @@
 import io
 
 import loom
-from loom.client.http import connection
 from loom.kernel import calls as c
 from loom.kernel.rollouts import queries
 from loom.kernel.schedules.rows import WriteSchedule
 from loom.kernel.store.digests import is_in_share
 from loom.stores.memory import MemoryEventStore
-from loom.wire.codec import body_of
 from loom.worker.process.schedules import declare_schedules, list_declared
 from loom_cli.commands import rollout
 from loom_cli.frame.command import connect
@@ -196,28 +194,6 @@ async def test_commands_for_many_executions_filter_by_version():
             printed = await command(http, f"{words} --json --workflow {WORKFLOW}@2 -n {harness.namespace}")
 
             assert (f"{id}.1" in printed, f"{id}.2" in printed) == (False, True), printed
-
-
-async def test_a_store_that_rejects_the_mark_gets_each_call_without_it(monkeypatch):
-    """The mark travels under a name that this store doesn't know, just as an older store doesn't know the real one."""
-
-    def misspell(path, call):
-        body = body_of(path, call)
-        return body and body.replace(b'"follows_rollout"', b'"follows_rollout_"')
-
-    @loom.workflow(follows_rollout=True)
-    async def count(ctx, stage: str) -> int:
-        if stage == "first":
-            ctx.continue_as_new("parent", workflow=count)
-        if stage == "parent":
-            await ctx.send("other", "hello", start=count, args=("child",))
-            return len(await ctx.gather(*(ctx.start_child(count, "child") for _ in range(20))))
-        return 1
-
-    monkeypatch.setattr(connection, "body_of", misspell)
-    async with open_door(count) as http, loom.Client(url_of(http)) as client:
-        assert await (await client.start(count, "first")).result(timeout=60) == 20
-        assert "sent_version" not in (await anext(client.events("other"))).payload
 
 
 async def test_a_worker_names_the_schedule_that_has_left_its_code(caplog):

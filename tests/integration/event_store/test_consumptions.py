@@ -1,9 +1,7 @@
 """The function that consumes a message on Postgres, for today's services and those of the last release."""
 
-import asyncpg
 import pytest
 
-from loom.kernel.store.digests import grant_hash
 from loom_conformance import Subject
 from loom_conformance.debts import pay
 from loom_conformance.harness import Harness, event
@@ -30,18 +28,3 @@ async def test_a_result_and_the_next_message_need_one_statement(owned):
     appended = await execution.store._frequent.make(call)
 
     assert appended.last_seq == 4
-
-
-async def test_the_function_of_the_last_release_still_consumes(owned):
-    """Its services call it during an upgrade."""
-    execution, url = owned
-    own = execution.credential
-    writer = {"incarnation": own.incarnation, "token": own.token, "grant_hash": grant_hash(own.grant_secret)}
-    call = {**execution.at, **writer, "batch_id": "b", "digest": "d", "message_id": "m", "wait": "w", "room": 9}
-
-    connection = await asyncpg.connect(url)
-    rows = await connection.fetch("SELECT * FROM event_store.consume_v2($1)", [{**call, "execution_id": "x"}, call])
-    await connection.close()
-
-    assert [(row["item"], row["last_seq"], row["messages"]) for row in rows] == [(2, 2, False)]
-    assert (await execution.log())[-1].payload.parse()["wait"] == "w"

@@ -12,7 +12,7 @@ import pytest
 import loom
 from loom.client.event_store import HttpEventStore
 from loom.client.http import connection as http
-from loom.errors import NO_ROUTE, StoreUnavailable
+from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
 from loom_event_store.app import build_service
 from loom_event_store.placements import Placements
@@ -161,7 +161,7 @@ async def test_a_cut_off_store_still_forwards_to_other_shards(replica, lose_cont
         forwarded = await replica.web.get(LIST, headers=FAIL_FAST)
         await replica.router.stop()
 
-    assert forwarded.json()["detail"] == NO_ROUTE  # the other shard's own response
+    assert forwarded.json()["route"] == "unknown"  # the other shard's own response
 
 
 async def test_a_cut_off_store_is_only_unready_for_a_probe_that_asks(replica, lose_contact):

@@ -78,9 +78,9 @@ async def test_store_raises_the_epoch_above_every_token_on_another_server(harnes
 
 
 @pytest.mark.exhaustive(every=3)
-@pytest.mark.parametrize("call", ["epoch()", "start_v2('{}')", "append_v3('{}')", "park_v2('{}')", "renew_v2('{}')"])
+@pytest.mark.parametrize("call", ["epoch()", "start_v5('{}')", "append_v5('{}')", "park_v3('{}')", "renew_v2('{}')"])
 async def test_functions_fail_as_on_a_standby_until_the_epoch_is_raised(owner, call):
-    """Services of e5541ca can't raise the epoch, and respond to this error with `unavailable`."""
+    """Otherwise an owner from before the failover could still write."""
     await owner.execute(OTHER_SERVERS["another cluster"])
 
     with pytest.raises(asyncpg.ReadOnlySQLTransactionError):

@@ -11,11 +11,12 @@ import asyncpg
 import pytest
 import pytest_asyncio
 
-from loom.errors import Busy, FleetBehind, Stale
+from loom.errors import Busy, Stale
 from loom.kernel import calls as c
 from loom.kernel.model.budget_waits import HINT_KIND, Demand
-from loom.kernel.model.gates import REPLAY_7
+from loom.kernel.model.gates import NEWEST_RULES
 from loom.kernel.model.records import NewMeta
+from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.harness import Harness, event, mint_budget
 from loom_conformance.waits import message
 from loom_event_store.postgres import writes
@@ -160,15 +161,15 @@ async def the_epoch_changes_during_the_wait(stage):
 
 @race(gates_not_read_again=(decisions, "_decide_all", "used=[EPOCH_AND_GATES]", "used=[]"))
 async def a_gate_closes_during_the_wait(stage):
-    """The execution is older than the gate, so its first budget needs the gate."""
-    async with stage.gate_off(REPLAY_7):
-        owner = await stage.start_owned()
+    """Workers of the previous release wouldn't get the child that a rollback has just missed."""
+    owner = await stage.start_owned()
+    await owner.declare()
 
     async with AsyncExitStack() as stack:
-        closing = stack.enter_async_context(stage.gate_off(REPLAY_7))
-        outcome = await stage.overtake(owner.declare(), stage.lock(owner), closing)
+        closing = stack.enter_async_context(stage.gate_off(NEWEST_RULES))
+        child = await stage.overtake(owner.start_child("kid"), stage.lock(owner), closing)
 
-    assert isinstance(outcome, FleetBehind)
+    assert (await child.head()).replay_rules == REPLAY - 1
 
 
 @race(

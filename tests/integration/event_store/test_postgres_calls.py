@@ -20,7 +20,6 @@ from loom.errors import Busy, NotParked, OrderViolation, ResumeContended, StoreU
 from loom.ids import Credential, ExecutionId, GrantSecret, Namespace, Sequence, Token
 from loom.kernel import calls as c
 from loom.kernel.model.events import NewEvent
-from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.hints import ChildDone
 from loom.kernel.model.parks import Group, GroupWait, Message, MessageWait, Timer, TimerWait
 from loom_event_store.postgres import frequent
@@ -30,7 +29,6 @@ from loom_event_store.postgres.claims import read_logs
 from loom_event_store.postgres.statements import STATEMENTS, Statements
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.storage.best_effort import PollKey
-from loom_event_store.storage.rows import head_row
 from loom_servicekit.database.postgres import Connection, Database, open_pool
 from loom_servicekit.database.tables import CannotWrite, OutcomeUnknown
 from tests.fixtures.event_stores import EventStoreDatabase, migrated_database
@@ -589,35 +587,6 @@ async def test_polls_accept_names_of_the_maximum_length(store: PostgresEventStor
     assert [item.head.queue for item in claims.items] == [queue]
     await store.ask(replace(start, execution_id=ExecutionId("long"), code_version=worker))
     await store._write_polls((PollKey(call.namespace, queue, call.workflows[0], worker, False),), None)
-
-
-async def test_a_write_by_an_older_version_keeps_unknown_columns(
-    database: EventStoreDatabase, store: PostgresEventStore
-) -> None:
-    """I56: during an upgrade two versions use one database, and the older one writes heads without the
-    newest columns.
-    """
-    await store.ask(START)
-    head = await store.ask(HEAD)
-    noted = await store.ask(c.SetNote(**NAME, incarnation=head.incarnation, note="Ada looks into it"))
-
-    await write_as_older_version(database, replace(noted, log_bytes=7))
-    kept = await store.ask(HEAD)
-    await write_as_older_version(database, replace(noted, status=Status.DELETED))
-
-    assert kept == replace(noted, log_bytes=7)
-    assert (await store.ask(HEAD)).note is None
-
-
-async def write_as_older_version(database: EventStoreDatabase, head: Head) -> None:
-    """Write the head like a version that has no `replay` and no `note`."""
-    connection = await asyncpg.connect(database.application)
-    number = await connection.fetchval("SELECT head FROM event_store.heads")
-    row = {
-        name: value for name, value in head_row(replace(head, row_id=number)).items() if name not in ("replay", "note")
-    }
-    await connection.execute("SELECT event_store.apply_change_v1($1, 0)", json.dumps([{"write": "head", "row": row}]))
-    await connection.close()
 
 
 @pytest.mark.exhaustive

@@ -16,7 +16,6 @@ from loom_conformance.subject import Subject
 from loom_event_store.postgres import calls
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.sqlite.store import SqliteEventStore
-from loom_event_store.storage.rows import rate_from
 from tests.fixtures.event_stores import DatabaseClock, migrated_database
 
 DAY_MS = 24 * 3_600_000
@@ -82,24 +81,3 @@ async def test_sqlite_agrees_and_forgets_idle_keys(tmp_path, expected):
     with closing(SqliteEventStore.open(file, clock=clock)) as store, closing(sqlite3.connect(file)) as reader:
         assert await play(store, clock) == expected
         assert reader.execute("SELECT count(*) FROM rates").fetchone() == (1,)
-
-
-async def test_older_services_share_the_lines_with_newer_ones(postgres):
-    """They call the first function, or write a row with one line, which is then that of priority 0."""
-    async with migrated_database(postgres) as database:
-        store, old = await PostgresEventStore.open(database.application, size=2), await asyncpg.connect(database.owner)
-        try:
-            owner = await Harness(Subject("rates", store), "rates").start_owned(DAY_MS)
-            call = c.RequestPermit(**owner.as_owner, rate="r", interval_us=DAY_MS * 1000)
-            given = calls._permit(call, None, None).parameters
-            del given["cleanup"]
-            first = await store.ask(call)
-            second = await old.fetchrow("SELECT * FROM event_store.request_permits_v1($1)", [given])
-            await old.execute("UPDATE event_store.rates SET ends_us = NULL")
-            row = rate_from(await old.fetchrow("SELECT * FROM event_store.rates"))
-            third = await store.ask(call)
-        finally:
-            await old.close()
-            await store.close()
-
-    assert [(at - first.at) / DAY_MS for at in (second["at"], row.ends_us[0] / 1000, third.at)] == [1, 2, 2]

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import json
 from unittest.mock import patch
 
 import asyncpg
@@ -16,9 +15,7 @@ from loom_conformance.harness import Harness
 from loom_conformance.waits import child, message
 from loom_embedded.schemas import SCHEMAS
 from loom_event_store.postgres import store as postgres_store
-from loom_event_store.storage import rows
 from loom_servicekit.background.retries import poll
-from loom_servicekit.database import migrations
 from loom_servicekit.database.migrations import migrate
 from tests.compatibility.dumps.keeping import POSTGRES, restored_database
 from tests.fixtures.event_stores import migrated_database
@@ -64,40 +61,6 @@ async def test_calls_with_types_are_made_by_the_functions(harness):
     assert [event.types for event in await kid.log()] == [TYPES, TYPES]
 
 
-async def test_older_service_that_writes_an_edge_keeps_its_types(harness, database):
-    """It writes whole edges, without the column that it doesn't know."""
-    parent = await harness.start_owned()
-    kid = await parent.start_child("kid")
-    await kid.claim()
-    await kid.append(END)
-    row = {**rows.edge_row((await parent.edges())["kid"]), "ignored": True}
-    del row["types"]
-
-    connection = await asyncpg.connect(database.application)
-    await connection.execute("SELECT event_store.apply_change_v1($1, 0)", json.dumps([{"write": "edge", "row": row}]))
-    await connection.close()
-
-    edge = (await parent.edges())["kid"]
-    assert (edge.ignored, edge.types) == (True, TYPES)
-
-
-async def test_functions_of_the_last_release_start_and_append_without_types(harness, database):
-    """If they failed, its services would hide that by leaving every call to their kernel."""
-    name = {"namespace": harness.namespace, "execution_id": "old", "incarnation": 7}
-    start = {"workflow": "w", "code_version": "0", "payload": "{}", "batch_id": "start", "digest": "d"}
-    events = [("A", "1", None, False), ("B", "2", 5, False)]
-    append = {"events": events, "batch_id": "append", "digest": "d", "bytes": 2, "completes": True, "room": 10}
-
-    connection = await asyncpg.connect(database.application)
-    await connection.execute("SELECT event_store.start_v2($1)", [name | start])
-    await connection.execute("SELECT event_store.append_v3($1)", [name | append])
-    await connection.close()
-
-    log = await harness.store.ask(c.ReadEvents(namespace=harness.namespace, execution_id="old"))
-    written = [(event.kind, event.payload, event.position, event.types) for event in log.events]
-    assert written == [("EXECUTION_STARTED", "{}", None, None), ("A", "1", None, None), ("B", "2", 5, None)]
-
-
 async def test_pages_count_the_types(harness):
     """Five of these would exceed the size of a page."""
     large = RawJson.of("x" * 1_000_000)
@@ -124,28 +87,6 @@ async def test_migration_gives_way_to_a_call_that_locks_the_tables_in_another_or
         await reader.close()
 
         assert "event_store/0011_types" in await migration
-
-
-@pytest.mark.exhaustive
-async def test_call_of_the_last_release_that_waits_for_the_migration_succeeds(postgres):
-    """It continues with the old text of its function, so all that this calls must still exist."""
-    async with restored_database(postgres, POSTGRES / "event_store.9-timers.1-retention.1.sql.xz") as name:
-        url, finish, claims = postgres.database_url(name), migrations._finish, []
-        service = await asyncpg.connect(url)
-        await service.execute("""SELECT event_store.start_v2('{"(n,e,7,w,0,q,{},,,b,d,)"}')""")
-
-        async def claim_and_finish(connection, *others):
-            await connection.execute("LOCK TABLE event_store.heads")
-            claim = "SELECT owner FROM event_store.claim_v1('n', 'e', 7, 0, 'hash', 'me', 1000)"
-            claims.append(asyncio.create_task(service.fetchval(claim)))
-            assert await poll(lambda: connection.fetchval(WAITING, "event_store.heads"), every_s=0.01, within_s=30)
-            await finish(connection, *others)
-
-        with patch.object(migrations, "_finish", claim_and_finish):
-            await migrate(url, SCHEMAS)
-
-        assert await claims[0] == "me"
-        await service.close()
 
 
 async def test_read_that_waits_for_a_new_column_of_heads_succeeds(postgres):

@@ -15,7 +15,7 @@ from functools import partial
 import pytest
 
 import loom
-from loom.errors import NO_ROUTE, Invalid, NotFound, Shredded, StoreUnavailable
+from loom.errors import Shredded, StoreUnavailable
 from loom.kernel import calls as c
 from loom.kernel.model.log_digests import digest_log
 from loom.kernel.model.raw_json import RawJson
@@ -345,16 +345,6 @@ async def test_without_retention_the_commands_warn_that_they_could_not_look(shel
 
     assert (result.exit, "can't look for a in the archive: retention is down" in result.err) == (6, True)
     assert (await shell("archive", "get", "a")).exit == 7
-
-
-@pytest.mark.parametrize("error", [NotFound(NO_ROUTE), Invalid("'limit' is not a query parameter of this call")])
-async def test_with_an_older_server_an_unknown_id_is_only_unknown(shell, error):
-    """Its event store doesn't forward the call, and its `loom dev` knows only a part of it."""
-    shell.served.overrides["read_archives"] = fail_times(error, 1, None)
-
-    result = await shell("show", "a")
-
-    assert (result.exit, result.err.splitlines()[0]) == (6, "loom: not-found: no execution a")
 
 
 async def test_an_archive_of_format_1_is_read_page_by_page(shell, catalogue, tmp_path, monkeypatch):

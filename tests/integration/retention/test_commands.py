@@ -4,14 +4,12 @@ from contextlib import asynccontextmanager
 from unittest.mock import Mock
 
 import pytest
-from pydantic import TypeAdapter, ValidationError
 
 from loom.client.event_store import HttpEventStore
 from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
-from loom.kernel.model.gates import POLICIES
 from loom.retention.paths import PATHS
-from loom.retention.policies import DAY_MS, RetentionPolicy
+from loom.retention.policies import DAY_MS
 from loom_cli.frame.command import Server
 from loom_conformance.debts import doubt
 from loom_retention.app import build_service
@@ -113,21 +111,6 @@ async def test_a_policy_for_an_unknown_workflow_is_warned_about(shell):
 
     assert (await shell("policy", "set", "--workflow", "invoice", "--all", "10y")).err == ""
     assert "check the spelling" in (await shell("policy", "set", "--workflow", "invocie", "--all", "10y")).err
-
-
-@pytest.mark.parametrize("place", [("--workflow", "invoice"), ("--default",)])
-async def test_an_older_retention_cannot_ignore_a_longer_time(shell, place):
-    """I56: the gate waits for it to go. One that comes back fails on the row, which it reads as this test does."""
-    await shell("features", "off", POLICIES)
-    refused = await shell("policy", "set", *place, "--all", "10y")
-    assert (refused.exit, f"loom features on {POLICIES}" in refused.err) == (1, True)
-
-    await shell("features", "on", POLICIES)
-    await shell("policy", "set", *place, "--all", "10y")
-
-    (row,) = await shell.tables.read("read_policies")
-    with pytest.raises(ValidationError):
-        TypeAdapter(RetentionPolicy).validate_json(row["keep"])
 
 
 async def test_why_follows_an_execution_from_its_rule_to_the_archive(shell, tmp_path):

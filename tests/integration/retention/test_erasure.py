@@ -11,7 +11,7 @@ from unittest.mock import Mock
 import pytest
 
 from loom.buckets.port import BucketUnavailable
-from loom.errors import FleetBehind, Invalid, KeyReused, NotFound, StoreUnavailable
+from loom.errors import Invalid, KeyReused, NotFound, StoreUnavailable
 from loom.kernel import calls as c
 from loom.retention.erasures import ListErasures
 from loom_conformance.debts import doubt, start_owing
@@ -398,9 +398,6 @@ async def test_requests_are_checked_and_a_retry_makes_no_second_erasure(site):
     ):
         with pytest.raises(error):
             await site.request(**members)
-    await site.store.ask(c.SwitchFeature(name="replay-7", on=False))
-    with pytest.raises(FleetBehind):
-        await site.request()
     assert (await site.requests.read_all(ListErasures(namespace=first.namespace))).items == (first,)
 
 

@@ -22,7 +22,7 @@ from sqlalchemy.orm import Session, scoped_session, sessionmaker
 import loom
 from loom import tracing
 from loom.clock import SystemClock
-from loom.errors import NO_ROUTE, Forbidden, Invalid, NotFound, StoreUnavailable
+from loom.errors import Forbidden, Invalid, NotFound, StoreUnavailable
 from loom.kernel import calls as c
 from loom.kernel.model.store_limits import Limits
 from loom.outbox import drivers
@@ -556,22 +556,6 @@ async def test_a_rejected_row_stays_and_holds_back_nothing(shop, shell):
     assert (await shop.ids(), await shop.inbox("order")) == (["order"], [1])
 
 
-async def test_rows_for_an_id_with_a_colon_stay_while_its_gate_is_off(shop):
-    """The error names the gate, and the rows are delivered in order afterwards."""
-    await shop.client.store.ask(c.SwitchFeature(name="replay-11", on=False))
-    async with shop.pool.acquire() as connection, connection.transaction():
-        await shop.outbox.start(connection, ship.options(id="order:17"), 17)
-        await shop.outbox.send(connection, "order:17", "paid", 1)
-    await shop.drain()
-    assert "needs the feature gate replay-11" in (await shop.rows())[0][1]
-
-    await shop.client.store.ask(c.SwitchFeature(name="replay-11", on=True))
-    await shop.pool.execute("UPDATE loom_outbox SET error = NULL")
-    await shop.drain()
-
-    assert await shop.inbox("order:17") == [1]
-
-
 async def test_a_message_is_rejected_with_the_start_of_its_transaction(shop):
     """It would reach another execution. That of a later transaction is delivered."""
     await shop.client.start(echo.options(id="order"), "unrelated", Decimal(0))
@@ -587,7 +571,9 @@ async def test_a_message_is_rejected_with_the_start_of_its_transaction(shop):
     assert (await shop.rows())[1][1].endswith("was rejected: row 1")
 
 
-@pytest.mark.parametrize("error", [StoreUnavailable("down"), Forbidden("no scope"), NotFound(NO_ROUTE)])
+@pytest.mark.parametrize(
+    "error", [StoreUnavailable("down"), Forbidden("no scope"), NotFound("no route", route="unknown")]
+)
 async def test_rows_wait_in_order_while_the_relay_is_at_fault(shop, error):
     """Even if the first call took effect before its error, it has no second one."""
 

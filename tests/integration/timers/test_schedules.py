@@ -9,9 +9,7 @@ import pytest
 
 import loom
 from loom.clock import ManualClock
-from loom.errors import NO_ROUTE, FleetBehind, NotFound
 from loom.kernel import calls as c
-from loom.kernel.model.gates import SCHEDULES
 from loom.stores.memory import MemoryEventStore
 from loom.stores.timer_store import MemoryTimerStore
 from loom.testing import run_virtually
@@ -137,20 +135,6 @@ async def test_an_error_of_one_schedule_reaches_no_other_and_is_retried_after_a_
 
     assert await fire_all(StoreStub(store, fire_schedule=fail_for_a)) == RETRY_MS
     assert [await list_outcomes(client, name) for name in "ab"] == [[], ["started"]]
-
-
-async def test_an_older_event_store_is_no_failure_and_the_gate_keeps_schedules_away():
-    """A failing loop would make the service unready during an upgrade."""
-
-    async def refuse_route(call):
-        raise NotFound(NO_ROUTE)
-
-    store = MemoryEventStore()
-    await store.ask(c.SwitchFeature(name=SCHEDULES, on=False))
-
-    assert await fire_all(StoreStub(store, list_due_schedules=refuse_route)) is None
-    with pytest.raises(FleetBehind, match="feature gate schedules"):
-        await loom.Client(store).schedule("s", HOURLY, "w")
 
 
 async def test_postgres_keeps_only_the_last_firings(postgres, monkeypatch):

@@ -139,7 +139,7 @@ def test_conformance_suite_fleet_passes_beside_all_services(tmp_path: Path, on_p
     assert " 3/7, 4 not reachable" in result.stdout
 
 
-@pytest.mark.parametrize("off", [(), (NEWEST_RULES,), FEATURES], ids=["all-on", "one-off", "all-off"])
+@pytest.mark.parametrize("off", [(), (NEWEST_RULES,)], ids=["on", "off"])
 async def test_conformance_leaves_the_gates_and_the_fleet_usable(shell: Shell, off: tuple[str, ...]) -> None:
     """A gate that an operator left off stays off, and no instance of a case keeps it from being switched on later."""
     for name in off:

@@ -157,35 +157,24 @@ async def test_doctor_finds_a_missing_service(shell: Shell) -> None:
 async def test_doctor_finds_a_service_of_another_version(shell: Shell) -> None:
     """The upgrade was not finished."""
     await run_all_services(shell)
-    await beat(shell, "retention", "0.0.9")
+    await beat(shell, "retention", "0.10.0")
 
     found = await faults(shell)
 
     assert set(found) == {"service retention"}
-    assert "0.0.9" in found["service retention"]["found"]
+    assert "0.10.0" in found["service retention"]["found"]
 
 
 async def test_doctor_finds_a_disabled_feature(shell: Shell) -> None:
-    """This last step of an upgrade is easily forgotten. The fix is the command that enables it."""
+    """It stays off after a rollback. The fix is the command that enables it."""
     await run_all_services(shell)
-    await shell("features", "off", "redrives")
+    await shell("features", "off", "replay-13")
 
     found = await faults(shell)
 
-    assert set(found) == {"feature redrives"}
-    assert (await shell("features", "on", "redrives")).exit == 0
+    assert set(found) == {"feature replay-13"}
+    assert (await shell("features", "on", "replay-13")).exit == 0
     assert await faults(shell) == {}
-
-
-async def test_doctor_says_what_is_lost_while_the_fourth_replay_rules_are_off(shell: Shell) -> None:
-    """Nothing else shows that values may still come back changed."""
-    await run_all_services(shell)
-    await shell("features", "off", "replay-4")
-
-    found = (await faults(shell))["feature replay-4"]
-
-    assert "may come back changed" in found["found"]
-    assert "`loom features on replay-4`" in found["fix"]
 
 
 async def test_doctor_finds_a_store_with_missing_fenced_surfaces(shell: Shell, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -218,7 +207,7 @@ async def test_doctor_finds_workers_that_are_too_old_for_the_replay_rules(shell:
     """Starting another worker of that version wouldn't help."""
     await run_all_services(shell)
     await shell.start("new", workflow="order")
-    old: dict[str, Any] = {"owner": "w", "grant_secret": GrantSecret("x" * 32), "replay": 3}
+    old: dict[str, Any] = {"owner": "w", "grant_secret": GrantSecret("x" * 32), "replay": REPLAY - 1}
     await shell.store.ask(c.ClaimRunnable(namespace=NAMESPACE, queue="default", workflows=("order@0",), max=1, **old))
 
     found = (await faults(shell))["worker for order@0"]
@@ -231,12 +220,12 @@ async def test_commands_of_doctor_name_the_server_and_stand_on_lines_of_their_ow
     """Pasted without the URL, they would change another installation."""
     await run_all_services(shell)
     await shell("start", "order", "-n", "shop", "--queue", "slow")
-    await shell("features", "off", "redrives")
+    await shell("features", "off", "replay-13")
 
     result = await shell("doctor", "--url", "http://127.0.0.1:7400")
 
     assert result.err.splitlines() == [
-        "next: loom features on redrives --url http://127.0.0.1:7400",
+        "next: loom features on replay-13 --url http://127.0.0.1:7400",
         "next: loom run FILE --queue slow -n shop --url http://127.0.0.1:7400",
     ]
 

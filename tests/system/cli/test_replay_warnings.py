@@ -7,7 +7,6 @@ import pytest
 import loom
 from loom.testing import Loom, run_virtually
 from tests.fixtures.cli.desks import Desk, write
-from tests.fixtures.sdk.deploys import turn_off
 
 SHOP = """
 import loom, pydantic
@@ -85,17 +84,17 @@ def test_each_risk_is_named_once_and_the_exit_code_stays(desk):
     assert pinned.exit == 1
 
 
-@pytest.mark.parametrize(("gate_off", "words"), [(None, "1 moved"), ("replay-10", "would lose start_within")])
-def test_a_scheduled_start_only_moves_if_it_keeps_its_limit(desk, gate_off, words):
-    """Under older rules, a second event voids the limit."""
+@pytest.mark.parametrize("rules", [13, 9])
+def test_a_scheduled_start_with_a_limit_moves(desk, rules):
+    """The limit outlasts the move under all rules."""
 
     async def run():
         async with Loom() as env:
-            turn_off(env, gate_off)
+            env.memory.rows.replay_rules = rules
             await env.client.schedule("hourly", loom.Every(3_600, start_within=3_600), "invoice")
             await asyncio.sleep(3_600)
             return env.memory
 
     desk.store = run_virtually(run)
 
-    assert words in replay(desk, SHOP, "--move").out
+    assert "1 moved" in replay(desk, SHOP, "--move").out

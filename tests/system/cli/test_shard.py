@@ -234,10 +234,8 @@ async def test_failover_that_undoes_steps_never_condemns_the_new_shard(site, las
         assert "warning" not in (await run_loom("shard", "list", *databases))[1]
 
 
-async def test_split_needs_the_gate_and_a_standby(site):
+async def test_split_needs_a_standby(site):
     """A copy that is promoted already may lack writes."""
-    async with enter(site.subject, "kept").gate_off("shards"):
-        await site.check_refused("needs the gate")
     await site.standby.execute("SELECT pg_promote()")
     await site.check_refused("isn't a physical standby")
 

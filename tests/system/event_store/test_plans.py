@@ -109,7 +109,6 @@ CALLS = {
     "acquire": """acquire_if_parked_v2(
         ARRAY[('n', 'parked200001', NULL, 2, TOKEN, 'mine', 'me', 1000)::event_store.acquire_call_v2])""",
     "send": """send_v4('{"(n,running1,,second,m,,1,,,,,,1000,,,,,)"}')""",
-    "send of 0.4.0": """send_v3('{"(n,running1,,second,m,,1,,,,,,1000,,,)"}')""",
     "send after a wait": """send_v4('{"(n,running1,,second,m,,1,,,,,,1000,,t,,,)"}')""",
     "write if same": f"""write_if_same_v1('n', {READS},
         sha256(convert_to(array_to_string(event_store.read_rows_v1('n', {READS}), ''), 'UTF8')), 0, 1e18::bigint,

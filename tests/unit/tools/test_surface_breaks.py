@@ -252,5 +252,3 @@ def test_addition_passes(original: str, old: str, new: str, tmp_path: Path) -> N
 def test_removed_fact_is_listed_without_its_parts(tmp_path: Path) -> None:
     """One line for a class is easier to read than one for each parameter of its methods."""
     assert compare(PYTHON, "class Client", "class Caller", tmp_path) == ["loom.Client: removed"]
-
-

@@ -25,8 +25,6 @@ def test_no_version_gains_from_going_first():
     assert control == ["control", "1.00", "0.50 to 2.00", "1.00", "1.00 to 1.00", "2.00", "0.50"]
 
 
-
-
 def test_the_last_release_is_that_of_the_newest_record():
     """Otherwise the benchmarks would go on comparing with the release before."""
     assert COMMIT.startswith(commit_of(RECORDS[-1]))

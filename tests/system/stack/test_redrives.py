@@ -1,4 +1,4 @@
-"""A disabled feature on real processes: the consumer retries in its lane and acknowledges nothing."""
+"""A contended resume on real processes: it becomes a re-drive, and its hint is acknowledged."""
 
 from __future__ import annotations
 
@@ -6,11 +6,9 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 import asyncpg
-import pytest
 
 from loom.client.event_store import HttpEventStore
 from loom.client.http.timers import HttpTimerStore
-from loom.kernel import calls as c
 from loom.kernel.model.hints import ChildDone
 from loom.stores.timer_store import ReadTimers
 from loom_conformance import Subject
@@ -23,7 +21,7 @@ from tests.system.stack.offsets import read_lag
 
 async def park_parent_on_child(store: HttpEventStore) -> tuple[Execution, Execution]:
     """Return a parent that is parked on its running child, and the child."""
-    harness = Harness(Subject(name="stack", store=store), "features")
+    harness = Harness(Subject(name="stack", store=store), "redrives")
     parent = await harness.start_owned()
     child = await parent.start_child("kid")
     await child.claim()
@@ -58,30 +56,8 @@ async def lag(stack: Stack) -> int:
     return await read_lag(stack.kafka.bootstrap, "loom-supervisor", ChildDone.TOPIC)
 
 
-async def test_with_redrives_disabled_a_contended_hint_stays_unacknowledged(
-    stack: Stack, store: HttpEventStore
-) -> None:
-    """I56, I44: older timers nodes could not handle a re-drive row, so the lane itself retries."""
-    await store.ask(c.SwitchFeature(name="redrives", on=False))
-    try:
-        parent, child = await park_parent_on_child(store)
-        async with lock_head(stack, parent):
-            await child.end()
-            await until(lambda: _has_logged(stack, "the feature gate redrives is off"))
-            waited = (await count_redrives(stack, parent), await lag(stack))
-
-        await until(lambda: _is_resumed(parent))
-        await until(lambda: _none_left(stack))
-    finally:
-        await store.ask(c.SwitchFeature(name="redrives", on=True))
-
-    assert waited == (0, 1)
-    assert await count_redrives(stack, parent) == 0
-
-
-@pytest.mark.exhaustive
-async def test_with_redrives_enabled_a_contended_hint_becomes_a_row(stack: Stack, store: HttpEventStore) -> None:
-    """Negative control for I44 with re-drives disabled: the row is durable, so the hint is acknowledged."""
+async def test_a_contended_hint_becomes_a_row(stack: Stack, store: HttpEventStore) -> None:
+    """I44: the row is durable, so the hint is acknowledged."""
     parent, child = await park_parent_on_child(store)
 
     async with lock_head(stack, parent):
@@ -90,10 +66,6 @@ async def test_with_redrives_enabled_a_contended_hint_becomes_a_row(stack: Stack
         await until(lambda: _none_left(stack))
 
     await until(lambda: _is_resumed(parent))
-
-
-async def _has_logged(stack: Stack, words: str) -> bool:
-    return words in stack["supervisor-1"].read_log()
 
 
 async def _is_resumed(parent: Execution) -> bool:
