@@ -241,7 +241,7 @@ async def test_only_one_of_two_racing_claims_succeeds(database: EventStoreDataba
     """H24, I24: the second one waits, is checked against the row that the first one left, and is refused."""
     start = await start_pending(store)
     held = f"""
-        SELECT token FROM event_store.claim_v2(
+        SELECT (claimed).token FROM event_store.claim_v2(
             ARRAY[('n', 'e', {start.execution.incarnation}, 0, 'hash', 'rival', 60000)::event_store.claim_call_v2]
         )
     """
@@ -291,7 +291,7 @@ async def test_late_append_and_acquire_do_not_both_succeed(
     """H24: both change the head, so the one that waits sees what the other left, in either order."""
     credential, park = await park_on_due_timer(store)
     acquire = f"""
-        SELECT token FROM event_store.acquire_if_parked_v2(ARRAY[(
+        SELECT item FROM event_store.acquire_if_parked_v2(ARRAY[(
             'n', 'e', {credential.incarnation}, {park.park_seq}, {credential.token}, 'hash', 'rival', 60000
         )::event_store.acquire_call_v2])
     """

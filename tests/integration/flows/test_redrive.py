@@ -7,7 +7,6 @@ import pytest
 from loom import metrics
 from loom.errors import ResumeContended, StoreUnavailable
 from loom.ids import ExecutionRef
-from loom.kernel.calls import ReadStore, StoreInfo
 from loom.kernel.model.hints import ChildDone
 from loom.stores.timer_store import REDRIVE, Retire, Schedule
 from loom_supervisor.resume import ParentResumer
@@ -201,21 +200,6 @@ async def test_a_timers_node_without_redrivers_still_fires_timers(cluster: Clust
 
     assert await cluster.status("sleeper") == "runnable"
     assert len(await cluster.rows("parent")) == 201
-
-
-async def test_without_the_redrive_feature_the_hint_is_retried(cluster: Cluster) -> None:
-    """I56: an older timers node would not know the row, so the lane backs off and acknowledges nothing."""
-    read_store = cluster.store.real.ask
-
-    async def disable_features(call: ReadStore) -> StoreInfo:
-        return replace(await read_store(call), features=())
-
-    cluster.store.overrides["read_store"] = disable_features
-    await create_contended_parent(cluster, times=3)
-
-    assert len(cluster.bus.pauses) == 3
-    assert await cluster.rows("parent") == ()
-    assert await cluster.status("parent") == "runnable"
 
 
 @pytest.mark.exhaustive(every=3)

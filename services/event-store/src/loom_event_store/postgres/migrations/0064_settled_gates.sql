@@ -29,5 +29,7 @@ BEGIN
 END
 $$;
 
-DROP TYPE IF EXISTS append_call_v3, append_call_v4, consume_call_v1, park_call_v2, new_event_v3, permit_call_v1, send_call_v3,
-    start_call_v2;
+-- This also drops the helpers of those functions.
+DROP TYPE IF EXISTS
+    append_call_v3, append_call_v4, consume_call_v1, new_event_v3, park_call_v2, permit_call_v1, send_call_v3, start_call_v2
+    CASCADE;
