@@ -308,7 +308,7 @@ def test_first_argument_is_read_as_people_have_it(given, read):
         "mysql://app:hunter2@db/shop",
         "sqlite:///loom.db",
         "host=db password=hunter2",
-        "postgres://a:hunter2#@db",
+        "postgres://a:hunter2/@db",
     ],
 )
 def test_other_urls_never_become_folders(data):

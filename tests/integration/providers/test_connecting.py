@@ -138,7 +138,7 @@ async def assert_refused(url, words):
         ("hush_full", PASSWORD, "postgres", "no free connection"),
         ("hush", PASSWORD, "postgres?require_auth=scram-sha-256", "rejected the parameter require_auth"),
         ("hush", PASSWORD, "postgres?gssencmode=require", "rejected the parameter gssencmode"),
-        ("hush", PASSWORD, "postgres?password=a&hush=b", "rejected a parameter"),
+        ("hush", PASSWORD, "postgres?sslpassword=a&hush=b", "rejected a parameter"),
         ("hush", PASSWORD, "postgres?sslmode=verify-full", "needs CA certificates"),
         ("hush", PASSWORD, "postgres?sslmode=verify-full&sslrootcert=/hush", "file .* can't be opened"),
         ("hush", PASSWORD, "postgres?sslmode=require&sslrootcert=/dev/null", "TLS with the database failed"),

@@ -1,15 +1,12 @@
-"""The library behind imitations of providers' proxies, and with the URLs that other tools print."""
+"""The library behind imitations of providers' proxies."""
 
 import pytest
 
 import loom
-from loom_cli.commands.doctor.checks.database import check_embedded_database
 from loom_servicekit.database import connecting, guest
 from loom_servicekit.database.roles import ROLE_SETTINGS
-from loom_servicekit.database.urls import parse_url, split_hosts
 from tests.fixtures.doubles.postgres_front import Refusal, run_front
 from tests.fixtures.embedded import hello
-from tests.fixtures.postgres import fetch
 
 KNOWN = ("user", "database", "client_encoding", "application_name")
 
@@ -66,23 +63,3 @@ async def test_rds_proxys_refusal_names_the_parameter_of_the_url(postgres):
     async with run_front(postgres.port, like_rds_proxy) as port:
         with pytest.raises(connecting.ParameterRefused, match="the parameter search_path of the URL"):
             await connecting.connect(f"postgresql://postgres@127.0.0.1:{port}/postgres?search_path=shop")
-
-
-def test_sqlalchemys_encoded_list_of_hosts_leads_to_the_primary():
-    """As one host, the list would keep Loom on a standby after a failover."""
-    assert split_hosts(parse_url("postgresql://me@/db?host=a%2Cb&port=1%2c2").dsn) == [
-        "postgresql://me@/db?host=a&port=1&target_session_attrs=read-write",
-        "postgresql://me@/db?host=b&port=2&target_session_attrs=read-write",
-    ]
-
-
-async def test_a_second_host_in_the_parameters_only_gets_a_warning(postgres, tmp_path, caplog):
-    """An installation with such a URL has its data on the first host."""
-    connecting._warn_of_two_hosts.cache_clear()
-    url = f"{postgres.url}?host={tmp_path}"
-
-    findings = await check_embedded_database(url)
-
-    assert await fetch(parse_url(url).dsn, "SELECT inet_server_port()") == [(postgres.port,)]
-    assert [finding.verdict for finding in findings if finding.check == "database host"] == ["warning"]
-    assert caplog.text.count("Loom ignores the parameters host and port") == 1

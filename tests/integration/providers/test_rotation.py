@@ -8,7 +8,7 @@ from loom.errors import StoreUnavailable
 from loom_servicekit.database import connecting
 from loom_servicekit.database.connecting import connect
 from loom_servicekit.database.postgres import open_pool
-from loom_servicekit.database.urls import replace_login
+from loom_servicekit.database.urls import parse_url, replace_login
 from loom_servicekit.settings import read_settings
 from loom_timers.settings import TimersSettings
 from tests.fixtures.mutants.rewriting import rewrite
@@ -77,12 +77,14 @@ async def test_user_changes_but_the_database_stays(login, caplog):
 def test_no_parameter_of_the_newer_url_changes_the_place_or_lowers_tls():
     """The driver also takes a host from the parameters."""
     old = "postgresql:///loom?host=a&user=one&password=1&sslmode=verify-full"
-    new = "postgresql://b/other?host=b&port=1&dbname=c&user=two&password=2&sslmode=disable"
+    new = "postgresql://?host=b&port=1&dbname=c&user=two&password=2&sslmode=disable"
 
-    assert replace_login(old, new) == "postgresql:///loom?host=a&sslmode=verify-full&user=two&password=2"
+    renewed = replace_login(parse_url(old), parse_url(new))
+
+    assert renewed == parse_url("postgresql://two:2@a/loom?sslmode=verify-full")
 
 
-@pytest.mark.parametrize("content", [None, "", "postgresql://hush:hush#@"], ids=["missing", "empty", "half written"])
+@pytest.mark.parametrize("content", [None, "", "postgresql://hush:hush/@"], ids=["missing", "empty", "half written"])
 async def test_unreadable_file_keeps_the_last_value(login, caplog, content):
     """The last value isn't the first one."""
     url = login.read_url()
@@ -139,11 +141,11 @@ async def test_certificates_are_read_again_and_unreadable_ones_are_kept(login, t
 
 MUTANTS = {
     "the file isn't read again": (
-        (connecting, "_read_current_url", "read_again(url, check_url)", "url"),
+        (connecting, "_read_current_target", "read_again(url, check_url)", "url"),
         test_pool_replaces_a_connection_with_the_rotated_password,
     ),
     "the last login is forgotten": (
-        (connecting._Logins, "connect", "self._dsn is None or", "True or"),
+        (connecting._Logins, "connect", "self._target is None or", "True or"),
         test_file_may_change_before_the_server,
     ),
 }
@@ -160,5 +162,5 @@ async def test_each_guard_is_needed(login, name):
 
 async def test_the_guard_of_the_database_is_needed(login, caplog):
     """Without it, new connections go to the other database."""
-    with rewrite(connecting, "_read_current_url", "return renewed", "return current"), pytest.raises(AssertionError):
+    with rewrite(connecting, "_read_current_target", "return renewed", "return current"), pytest.raises(AssertionError):
         await test_user_changes_but_the_database_stays(login, caplog)

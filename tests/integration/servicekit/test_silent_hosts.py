@@ -14,7 +14,6 @@ from loom_servicekit.database import postgres as pools
 from loom_servicekit.database.connecting import NO_RESPONSE, connect
 from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.database.tables import OutcomeUnknown
-from loom_servicekit.database.urls import parse_url, split_hosts
 from tests.fixtures.pgbouncer import running_pgbouncer
 from tests.fixtures.proxy import running_proxy
 from tests.fixtures.waiting import until
@@ -39,7 +38,7 @@ def tried(proxy, monkeypatch):
     attempts, connect_really = [], hosts.asyncpg.connect
 
     def note(dsn, timeout, **options):
-        is_proxy = f":{proxy.port}" in dsn
+        is_proxy = options["port"] == proxy.port
         attempts.append(is_proxy)
         return connect_really(dsn, timeout=0.05 if is_proxy and timeout < 60 else timeout, **options)
 
@@ -129,15 +128,6 @@ async def test_a_call_with_less_time_than_the_url_moves_on_to_the_second_address
     await asyncio.wait_for(reach(url), 30)
 
     assert len(silent_address) == 1
-
-
-def test_each_host_in_a_query_keeps_its_port():
-    dsn = parse_url("postgresql://me@/db?host=a,b&port=1,2&target_session_attrs=any").dsn
-
-    assert split_hosts(dsn) == [
-        "postgresql://me@/db?host=a&port=1&target_session_attrs=any",
-        "postgresql://me@/db?host=b&port=2&target_session_attrs=any",
-    ]
 
 
 async def read_times(connection):

@@ -1,4 +1,4 @@
-from urllib.parse import parse_qsl, quote, unquote, urlsplit
+from urllib.parse import quote
 
 import pytest
 from hypothesis import given
@@ -11,45 +11,85 @@ from loom_servicekit.settings import SettingsError, read_settings
 from tests.fixtures.variables import SETTINGS
 
 
+def list_hosts(url):
+    """Return the name and port of each host."""
+    return [(host.name, host.port) for host in parse_url(url).hosts]
+
+
 @pytest.mark.parametrize(
-    "url",
+    ("url", "hosts"),
     [
-        "postgresql://",
-        "postgresql:///loom?host=/run/postgresql",
-        "postgresql://%2Frun%2Fpostgresql/loom",
-        "postgresql://app@/loom?host=/cloudsql/project:region:instance",
-        "postgresql://app:a:b c&d=e@one:5432,two:5433/loom?target_session_attrs=read-write",
-        "postgresql://app@[::1]:5432/loom",
-        "postgresql://app:a@db/loom@shop",
-        "postgresql://db:5432?user=app@tenant",
-        "postgresql://db/loom?user=app@tenant&password=a%23b",
+        ("postgresql://", [(None, None)]),
+        ("postgresql://:5433/loom", [(None, 5433)]),
+        ("postgresql:///loom?host=/run/postgresql", [("/run/postgresql", None)]),
+        ("postgresql://%2Frun%2Fa%3Ab:5433/loom", [("/run/a:b", 5433)]),
+        (
+            "postgresql://app@/loom?host=/cloudsql/project:region:instance",
+            [("/cloudsql/project:region:instance", None)],
+        ),
+        ("postgresql://app:a:b c&d=e@One:5432,[::1]:5433,two/loom", [("One", 5432), ("::1", 5433), ("two", None)]),
+        ("postgresql:///loom?host=::1&port=5433", [("::1", 5433)]),
+        ("postgresql:///loom?host=[::1]:5433", [("::1", 5433)]),
+        ("postgresql:///loom?host=a,b&port=1", [("a", 1), ("b", 1)]),
+        ("postgresql:///loom?host=a%2Cb&port=1%2c2", [("a", 1), ("b", 2)]),
+        ("postgresql+psycopg:///loom?host=a:1&host=b:2", [("a", 1), ("b", 2)]),
+        ("postgresql://db/loom?host=db&port=5432", [("db", 5432)]),
     ],
 )
-def test_urls_of_libpq_reach_the_driver_unchanged(url):
-    """Sockets, several hosts and logins in the query keep working."""
-    assert parse_url(url).dsn.removesuffix("?") == url
+def test_each_host_has_its_port(url, hosts):
+    """SQLAlchemy repeats `host`, or encodes its commas. As one host, a list would keep Loom on a standby."""
+    assert list_hosts(url) == hosts
+    assert parse_url(url).session_attrs == ("any" if len(hosts) == 1 else "read-write")
 
 
-@given(st.text("ab1#/?@:[]&, ", min_size=1))
+@pytest.mark.parametrize(
+    ("url", "advice"),
+    [
+        ("postgresql://db/loom?host=/cloudsql/a", "remove these parameters to keep the data"),
+        ("postgresql://db/loom?port=5433", "remove these parameters to keep the data"),
+        ("postgresql://db/loom?host=", "remove these parameters to keep the data"),
+        ("postgresql://db/loom?dbname=shop", "remove the parameter dbname"),
+        ("postgresql://db/loom?database=shop", "remove the parameter dbname"),
+        ("postgresql://app@db?user=ada", "remove the parameter user"),
+        ("postgresql://app@db/?dbname=shop", "write the user's name there"),
+        ("postgresql://app@db?dbname=a+b", "write %20 to keep the data"),
+        ("postgresql://db:5432?user=app@tenant", "@ as %40"),
+    ],
+)
+def test_a_url_that_leads_psql_and_the_driver_to_different_data_is_refused(url, advice):
+    """An installation would otherwise start on an empty database."""
+    with pytest.raises(InvalidUrl, match=advice):
+        parse_url(url)
+
+
+def test_an_empty_path_is_refused_beside_pgdatabase(monkeypatch):
+    """The driver ignores the variable then, and psql doesn't."""
+    monkeypatch.setenv("PGDATABASE", "shop")
+
+    assert "dbname" not in parse_url("postgresql://app@db").parameters
+    with pytest.raises(InvalidUrl, match="PGDATABASE"):
+        parse_url("postgresql://app@db/")
+
+
+@given(st.text("ab1#/?@:[]&,+ ℀", min_size=1))
 def test_a_password_is_read_whole_or_refused(password):
     """No part of it may become a host, which would be looked up and sent the rest."""
-    assert unquote(urlsplit(parse_url(f"postgres://app:{quote(password, safe='')}@db/loom").dsn).password) == password
-    if set(password) & set("#/?@"):
+    assert parse_url(f"postgres://app:{quote(password, safe='')}@db/loom").parameters["password"] == password
+    if set(password) & set("/?@"):
         with pytest.raises(InvalidUrl, match="percent-encode"):
             parse_url(f"postgres://app:{password}@db/loom")
     else:
-        assert unquote(urlsplit(parse_url(f"postgres://app:{password}@db/loom").dsn).password) == password
+        assert parse_url(f"postgres://app:{password}@db/loom").parameters["password"] == password
 
 
 @pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize(
     "url",
     [
-        "postgresql://app:SECRET#x@db/loom",
+        "postgresql://app:SECRET%00x@db/loom",
         "postgresql://app:SECRET/x@db/loom",
         "postgresql://app:12?SECRET=x@db:5432/loom",
         "postgresql://app:SECRET/loom",
-        "postgresql://db/loom?password=SECRET#x",
         "postgresql://db/loom?password=x&SECRET",
         "postgresql://db/loom?sslmode=SECRET",
         "postgresql://db/loom?connect_timeout=SECRET",
@@ -71,11 +111,11 @@ def test_requiring_tls_does_not_lower_the_mode_of_the_environment(query, monkeyp
     """The Helm chart sets PGSSLMODE, and a mode in the URL wins over it."""
     monkeypatch.setenv("PGSSLMODE", "verify-full")
 
-    assert parse_qsl(urlsplit(parse_url(f"postgresql://db/loom?{query}").dsn).query) == [("sslmode", "verify-full")]
+    assert parse_url(f"postgresql://db?{query}").parameters == {"sslmode": "verify-full"}
 
 
 @pytest.mark.parametrize(
-    ("url", "dsn"),
+    ("url", "plain"),
     [
         ("postgresql+psycopg2://app@db/loom", "postgresql://app@db/loom?"),
         ("postgresql+asyncpg://app@db/loom?ssl=require", "postgresql://app@db/loom?sslmode=require"),
@@ -83,15 +123,12 @@ def test_requiring_tls_does_not_lower_the_mode_of_the_environment(query, monkeyp
         ("postgresql+asyncpg://app@db/loom?ssl=disable", "postgresql://app@db/loom?sslmode=disable"),
         ("postgresql://db/loom?ssl=prefer&sslmode=require", "postgresql://db/loom?sslmode=require"),
         ("postgresql+asyncpg://app@db/loom?prepared_statement_cache_size=0", "postgresql://app@db/loom?"),
-        (
-            "postgresql+psycopg://app@/loom?host=one:5432&host=two:5433",
-            "postgresql://app@/loom?host=one:5432,two:5433&target_session_attrs=read-write",
-        ),
+        ("postgresql+psycopg://app@db/loom?options=-c+jit%3Doff", "postgresql://app@db/loom?options=-c%20jit%3Doff"),
     ],
 )
-def test_urls_of_sqlalchemy_are_translated(url, dsn):
+def test_urls_of_sqlalchemy_are_translated(url, plain):
     """An application has one DATABASE_URL, which it also gives to Loom."""
-    assert parse_url(url).dsn == dsn
+    assert parse_url(url) == parse_url(plain)
 
 
 @pytest.mark.parametrize("settings", [*SETTINGS.values(), DoctorSettings])
@@ -106,4 +143,4 @@ def test_a_url_of_sqlalchemy_gets_a_rotated_password():
     """Its file has the driver's name, too."""
     old, new = (f"postgresql+asyncpg://app:{password}@db/loom?ssl=require" for password in ("old", "new"))
 
-    assert parse_url(replace_login(old, new)).dsn == "postgresql://app:new@db/loom?sslmode=require"
+    assert replace_login(parse_url(old), parse_url(new)) == parse_url("postgresql://app:new@db/loom?sslmode=require")

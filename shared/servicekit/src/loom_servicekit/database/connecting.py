@@ -38,8 +38,6 @@ URLS_MAX = 64  # the URLs whose last login a process remembers
 
 NO_BINDING = "the database's URL requires channel binding, which Loom's driver doesn't have, so it only requires TLS"
 VERIFY = "to authenticate the server, replace channel_binding by sslmode=verify-full and sslrootcert=system or a file"
-TWO_HOSTS = "the database's URL has a host before its path, so unlike psql, Loom ignores the parameters host and port"
-ONE_HOST = "remove these parameters, or to use them, write postgresql://USER:PASSWORD@/DATABASE?host=..."
 NO_ROLE = "the login can't take the role in `assume_role`: create that role, and grant it to the login"
 MIXED_UP = "a pooler in transaction mode mixes up prepared statements: set LOOM_DB_POOLER=transaction"
 UNREACHABLE = "the database can't be reached"
@@ -112,13 +110,11 @@ async def log_in(url: str, **options: Any) -> asyncpg.Connection[asyncpg.Record]
 
 def _read_target(url: str) -> Target:
     try:
-        target = parse_url(_read_current_url(url))
+        target = _read_current_target(url)
     except InvalidUrl as error:
         raise StoreUnavailable(str(error)) from None
     if target.wants_binding:
         _warn_of_binding()
-    if target.ignores_host:
-        _warn_of_two_hosts()
     return target
 
 
@@ -152,13 +148,11 @@ async def _assume_role(connection: asyncpg.Connection[asyncpg.Record], role: str
         raise
 
 
-def _read_current_url(url: str) -> str:
-    """Return the URL with the login that its file has now. The host stays, or the data could split."""
-    current = read_again(url, check_url)
-    if current == url:
-        return url
-    renewed = replace_login(url, current)
-    if renewed != replace_login(current, current):
+def _read_current_target(url: str) -> Target:
+    """Return the parsed URL with the login that its file has now. The host stays, or the data could split."""
+    current = parse_url(read_again(url, check_url))
+    renewed = replace_login(parse_url(url), current)
+    if renewed != current:
         _warn_of_other_location()
     return renewed
 
@@ -170,7 +164,7 @@ class _Logins:
     """
 
     def __init__(self) -> None:
-        self._dsn: str | None = None
+        self._target: Target | None = None
         self._tls: ssl.SSLContext | None = None
         self._refusal = ""
         self._hosts = Hosts()
@@ -178,17 +172,19 @@ class _Logins:
     async def connect(self, target: Target, options: dict[str, Any]) -> asyncpg.Connection[asyncpg.Record]:
         open_with = partial(self._hosts.open, timeout=target.connect_s, **options)
         try:
-            connection = await open_with(target.dsn)
+            connection = await open_with(target)
         except _CONNECT_FAULTS as error:
-            if self._dsn is None or not (_is_refused_login(error) or _is_of_files(error)):
+            if self._target is None or not (_is_refused_login(error) or _is_of_files(error)):
                 raise
             self._warn(_explain(error, target))
             if _is_of_files(error):
-                return await open_with(self._dsn, ssl=self._tls)
-            if self._dsn == target.dsn:
+                return await open_with(self._target, ssl=self._tls)
+            if self._target == target:
                 raise
-            return await open_with(self._dsn)
-        self._dsn, self._tls, self._refusal = target.dsn, cast(Any, connection)._params.ssl, ""
+            return await open_with(self._target)
+        self._target = target
+        self._tls = cast(Any, connection)._params.ssl
+        self._refusal = ""
         return connection
 
     def _warn(self, refusal: str) -> None:
@@ -221,12 +217,6 @@ def _warn_of_other_location() -> None:
 @cache  # once in each process
 def _warn_of_binding() -> None:
     log.warning("%s: %s", NO_BINDING, VERIFY)
-
-
-@cache  # once in each process
-def _warn_of_two_hosts() -> None:
-    """Only warn. Following psql now would move a running installation to another database."""
-    log.warning("%s: %s", TWO_HOSTS, ONE_HOST)
 
 
 def _explain_by_words(error: Exception) -> str | None:

@@ -9,7 +9,7 @@ from typing import Any
 import asyncpg
 
 from loom_servicekit.database.addresses import SILENT_S, Addresses
-from loom_servicekit.database.urls import read_wanted_role, split_hosts
+from loom_servicekit.database.urls import Target
 
 _PRIMARY = ("read-write", "primary")
 _NOT_NOW = (OSError, asyncpg.CannotConnectNowError)  # TimeoutError is an OSError
@@ -22,27 +22,27 @@ class Hosts:
         self._first = 0
         self._addresses = Addresses()
 
-    async def open(self, dsn: str, /, **options: Any) -> asyncpg.Connection[asyncpg.Record]:
+    async def open(self, target: Target, /, **options: Any) -> asyncpg.Connection[asyncpg.Record]:
         """Connect to the first host that fits. Each has the whole `timeout`. Raises the errors of the driver."""
-        dsns, role = split_hosts(dsn), read_wanted_role(dsn)
-        if len(dsns) == 1:
-            return await self._addresses.connect(dsn, **options)
+        role = target.session_attrs
+        if len(target.hosts) == 1:
+            return await self._addresses.connect(target, target.hosts[0], **options)
         # For other roles, several hosts may fit, and the URL's order is the user's choice.
         first = self._first if role in _PRIMARY else 0
         if role != "prefer-standby":
-            return await self._search(dsns, first, options)
+            return await self._search(target, first, options)
         try:
-            return await self._search(dsns, first, {**options, "target_session_attrs": "standby"})
+            return await self._search(target, first, {**options, "target_session_attrs": "standby"})
         except (*_NOT_NOW, asyncpg.TargetServerAttributeNotMatched):
-            return await self._search(dsns, first, options)
+            return await self._search(target, first, options)
 
-    async def _search(self, dsns: list[str], first: int, options: dict[str, Any]) -> asyncpg.Connection[asyncpg.Record]:
+    async def _search(self, target: Target, first: int, options: dict[str, Any]) -> asyncpg.Connection[asyncpg.Record]:
         failure: Exception | None = None
-        for step in range(len(dsns)):
-            number = (first + step) % len(dsns)
+        for step in range(len(target.hosts)):
+            number = (first + step) % len(target.hosts)
             began_at = monotonic()
             try:
-                connection = await self._addresses.connect(dsns[number], **options)
+                connection = await self._addresses.connect(target, target.hosts[number], **options)
             except _NOT_NOW as error:
                 failure = error
             except asyncpg.TargetServerAttributeNotMatched as error:

@@ -1,4 +1,4 @@
-"""URLs of Postgres databases as providers print them, translated for the driver.
+"""URLs of Postgres databases, read as `psql` reads them and translated for the driver.
 
 No message quotes a URL: if it is malformed, any part of it may belong to the password.
 """
@@ -9,9 +9,9 @@ import os
 import re
 import ssl
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Annotated
-from urllib.parse import quote, unquote, unquote_plus
+from urllib.parse import parse_qsl, quote, unquote, urlencode, urlsplit
 
 from pydantic import AfterValidator
 
@@ -38,13 +38,8 @@ WITHOUT_EFFECT = frozenset(
 Never add one that makes a connection safer, such as `require_auth`: it must fail instead of having no effect.
 """
 
-_HOST = r"(?:\[[^\]@/?#]+\]|[^\[\]@/?#:,\s]+)(?::[0-9]{0,5})?"
-_NAME = r"(?:[^@?#]*|(?(login)[^/:?#]*|(?!)))"  # with an @ only after a login, and only if no host can follow it
-_PAIR = r"[\w.]+=[^&#]*"
-_URL = re.compile(
-    rf"{SCHEME}(?P<login>[^@/?#]*@)?(?P<place>(?:{_HOST}(?:,{_HOST})*|:[0-9]+)?(?:/{_NAME})?)"
-    rf"(?:\?(?P<query>{_PAIR}(?:&{_PAIR})*)?)?"
-)
+_MALFORMED = f"the database's URL can't be parsed: check its host and port, and {ENCODE}"
+_DEFAULT_PORT = "5432"
 _OF_LOGIN = ("user", "password", "passfile", "sslcert", "sslkey", "sslpassword")
 _MODES = ("disable", "allow", "prefer", "require", "verify-ca", "verify-full")
 
@@ -54,52 +49,68 @@ class InvalidUrl(ValueError):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Host:
+    """One server of a URL. For None, the driver takes PGHOST or PGPORT, or its default."""
+
+    name: str | None = field(repr=False)
+    """A host name, an IP address or the folder of a socket."""
+    port: int | None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Target:
-    """A parsed URL. `wants_binding`: it requires channel binding, which the driver doesn't have.
+    """A parsed URL."""
 
-    `names`: those of the parameters that messages may show. `role`: the parameter `assume_role`, as Django has it.
-    `gone_ms`: the parameter `tcp_user_timeout`, which a pooler would refuse if the driver sent it. `ignores_host`: the
-    URL has a host before its path, which wins over its parameters `host` and `port`. For `psql`, these would win.
-    """
-
-    dsn: str = field(repr=False)
+    hosts: tuple[Host, ...]
+    """At least one, in the URL's order."""
+    parameters: Mapping[str, str] = field(repr=False)
+    """Everything else that the driver gets, including `user`, `password` and `dbname`."""
     connect_s: float
     wants_binding: bool
-    names: tuple[str, ...]
-    role: str | None = None
-    gone_ms: int | None = None
-    ignores_host: bool = False
+    """The URL requires channel binding, which the driver doesn't have."""
+    names: tuple[str, ...] = field(compare=False)
+    """The names of the parameters that messages may show."""
+    role: str | None
+    """The parameter `assume_role`, as Django has it."""
+    gone_ms: int | None
+    """The parameter `tcp_user_timeout`, which a pooler would refuse if the driver sent it."""
+
+    @property
+    def dsn(self) -> str:
+        """The URL for the driver, which gets one host at a time beside it."""
+        return f"postgresql://?{urlencode(self.parameters)}"
+
+    @property
+    def session_attrs(self) -> str:
+        """The `target_session_attrs` with which the driver connects."""
+        return self.parameters.get("target_session_attrs") or os.environ.get("PGTARGETSESSIONATTRS") or "any"
 
 
 def parse_url(url: str) -> Target:
     """Return what the driver needs to connect. Raises InvalidUrl."""
     if not re.match(SCHEME, url):
         raise InvalidUrl("not a Postgres URL: use the form postgresql://USER:PASSWORD@HOST:PORT/DATABASE")
-    found = _URL.fullmatch(url)
-    if found is None or _may_split_password(found):
-        raise InvalidUrl(f"the database's URL can't be parsed: check its host and port, and {ENCODE}")
-    given = _read_parameters(found["query"] or "")
+    address, query = _split_url(url)
+    _check_one_place(address, query)
+    given = {name: value for name, value in (address | query).items() if value and name not in WITHOUT_EFFECT}
+    hosts = _read_hosts(given.pop("host", ""), given.pop("port", ""))
     connect_s = _read_timeout(given.pop("connect_timeout", "0"))
     wants_binding = given.pop("channel_binding", None) == "require"
-    role = unquote(given.pop("assume_role", "")) or None
+    role = given.pop("assume_role", None)
     gone_ms = _read_gone_ms(given.pop("tcp_user_timeout", "0"))
-    before_path = found["place"].partition("/")[0]
-    ignores_host = bool(before_path and given.keys() & {"host", "port"})
-    hosts = before_path or given.get("host", "")
-    if "," in hosts and not os.environ.get("PGTARGETSESSIONATTRS"):
+    if len(hosts) > 1 and not os.environ.get("PGTARGETSESSIONATTRS"):
         given.setdefault("target_session_attrs", "read-write")  # or each new connection may go to a demoted primary
-    query = "&".join(f"{name}={value}" for name, value in _translate_security(given, wants_binding).items())
-    login = (found["login"] or "").replace("[", "%5B").replace("]", "%5D")  # or the driver takes them for IPv6
-    names = () if given.keys() & {"password", "sslpassword"} else tuple(given)  # an & may have split a password
-    dsn = f"postgresql://{login}{found['place']}?{query}"
+    names = tuple(name for name in query if name in given)
+    if query.keys() & {"password", "sslpassword"}:
+        names = ()  # an & may have split a password
     return Target(
-        dsn=dsn,
+        hosts=hosts,
+        parameters=_translate_security(given, wants_binding),
         connect_s=connect_s,
         wants_binding=wants_binding,
         names=names,
         role=role,
         gone_ms=gone_ms,
-        ignores_host=ignores_host,
     )
 
 
@@ -112,84 +123,147 @@ def check_url(url: str) -> str:
 DatabaseUrl = Annotated[str, AfterValidator(check_url), KEEPS_FILE]
 
 
-def replace_login(url: str, newer: str) -> str:
-    """Return `url` with the user, password and client's certificates of `newer`. Both must be valid."""
-    old, new = _URL.fullmatch(url), _URL.fullmatch(newer)
-    assert old is not None
-    assert new is not None
-    pairs = [*_list_pairs(old, of_login=False), *_list_pairs(new, of_login=True)]
-    return f"postgresql://{new['login'] or ''}{old['place']}?{'&'.join(pairs)}"
-
-
-def split_hosts(dsn: str) -> list[str]:
-    """Return the `dsn` of a `Target` once for each of its hosts, with that host alone."""
-    found = _URL.match(dsn)
-    assert found is not None
-    hosts = found["place"].partition("/")[0]
-    if hosts:
-        start = found.start("place")
-        return [dsn[:start] + host + dsn[start + len(hosts) :] for host in hosts.split(",")]
-    given = _read_parameters(found["query"] or "")
-    names, ports = given.get("host", "").split(","), given.get("port", "").split(",")
-    if len(ports) == 1:
-        ports *= len(names)
-    if len(names) == 1 or len(ports) != len(names):  # the driver explains lists that don't fit
-        return [dsn]
-    address = dsn[: found.start("query")]
-    each = ({**given, "host": name, "port": port} for name, port in zip(names, ports, strict=True))
-    return [address + "&".join(f"{name}={value}" for name, value in pairs.items() if value) for pairs in each]
-
-
-def read_wanted_role(dsn: str) -> str:
-    """Return the `target_session_attrs` with which the driver connects to the `dsn` of a `Target`."""
-    given = _read_parameters(dsn.partition("?")[2])
-    return given.get("target_session_attrs") or os.environ.get("PGTARGETSESSIONATTRS") or "any"
+def replace_login(target: Target, newer: Target) -> Target:
+    """Return `target` with the user, password and client's certificates of `newer`."""
+    kept = {name: value for name, value in target.parameters.items() if name not in _OF_LOGIN}
+    login = {name: value for name, value in newer.parameters.items() if name in _OF_LOGIN}
+    names = tuple(name for name in target.names if name in newer.names)
+    return replace(target, parameters=kept | login, names=names)
 
 
 def repeat_in_options(url: str, settings: Mapping[str, str]) -> dict[str, str]:
     """Return these settings, and the parameter `options`, which repeats them after the URL's own options."""
-    given = _read_parameters(parse_url(url).dsn.partition("?")[2])
-    options = [unquote_plus(given["options"])] if "options" in given else []
+    given = parse_url(url).parameters
+    options = [given["options"]] if "options" in given else []
     options += ["-c " + f"{name}={value}".replace(" ", "\\ ") for name, value in settings.items()]
     return {**settings, "options": " ".join(options)}
 
 
-def read_host_name(dsn: str) -> str | None:
-    """Return the host name in a `dsn` from `split_hosts`. Return None for a socket, an IPv6 address or no host."""
-    found = _URL.match(dsn)
-    assert found is not None
-    host = unquote(found["place"].partition("/")[0] or _read_parameters(found["query"] or "").get("host", ""))
-    named = re.fullmatch(r"([\w.-]+)(?::[0-9]*)?", host)
-    return named[1] if named else None
+def _split_url(url: str) -> tuple[dict[str, str], dict[str, str]]:
+    """Return the parts before the `?` under the names of their parameters, and the parameters after it."""
+    # For psql, # is an ordinary character, and so are brackets in a password. `urlsplit` drops a stray line end.
+    parts = urlsplit(quote(url, safe="%/:@?&=,+\t\r\n", errors="surrogateescape"))
+    login, _, hosts = parts.netloc.rpartition("@")
+    # A / or ? in a password cuts it short. Its first half would be looked up as a host, and sent the second.
+    if login:
+        may_be_cut = "@" in login or re.search("@.*[/:]", parts.path) is not None
+    else:
+        may_be_cut = "@" in (parts.path or parts.query)
+    if may_be_cut or "%00" in url:
+        raise InvalidUrl(_MALFORMED)
+
+    user, _, password = login.partition(":")
+    address = {name: unquote(value) for name, value in (("user", user), ("password", password)) if value}
+    if hosts:
+        address["host"], address["port"] = _split_ports(hosts)
+    if parts.path:
+        address["dbname"] = unquote(parts.path[1:])
+    return address, _read_query(parts.query, is_of_sqlalchemy="+" in parts.scheme)
 
 
-def _list_pairs(found: re.Match[str], *, of_login: bool) -> list[str]:
-    pairs = filter(None, (found["query"] or "").split("&"))
-    return [pair for pair in pairs if (pair.partition("=")[0] in _OF_LOGIN) == of_login]
-
-
-def _may_split_password(found: re.Match[str]) -> bool:
-    """Return whether `user:12?a=b@host` was read as a host, a port and a parameter."""
-    is_bare = not found["login"] and re.fullmatch(r"[^/]+:[0-9]*", found["place"]) is not None
-    return is_bare and re.search(r"(?:^|&)(?!user=|password=)[^&]*@", found["query"] or "") is not None
-
-
-def _read_parameters(query: str) -> dict[str, str]:
-    """Return the parameters that have a value and an effect."""
-    given: dict[str, str] = {}
-    for pair in query.split("&"):
-        name, _, value = pair.partition("=")
-        if not value or name in WITHOUT_EFFECT:
-            continue
-        if name in ("host", "port"):
-            # SQLAlchemy encodes the commas of a list. Loom would take it for one host, and stay on a standby.
-            value = re.sub("%2[Cc]", ",", value)
-        if name == "host" and name in given:
-            # SQLAlchemy repeats the parameter for each host. With the last one alone, a failover would be an outage.
-            given[name] += f",{value}"
+def _split_ports(hosts: str) -> tuple[str, str]:
+    """Return the names and the ports of `a:1,[::1]:2`, as two lists with commas."""
+    names: list[str] = []
+    ports: list[str] = []
+    for host in hosts.split(","):
+        if host.startswith("%5B"):
+            name, _, port = host.removeprefix("%5B").partition("%5D")
+            port = port.removeprefix(":")
         else:
-            given[name] = value
+            name, _, port = host.partition(":")
+        names.append(unquote(name))
+        ports.append(port)
+    return ",".join(names), ",".join(ports)
+
+
+def _read_query(query: str, *, is_of_sqlalchemy: bool) -> dict[str, str]:
+    """Return the parameters. A + stays a +, unless the URL is SQLAlchemy's, which writes it for a space."""
+    if not is_of_sqlalchemy:
+        if unclear := re.search(r"(?:^|&)(host|dbname|database|user)=[^&]*\+", query):
+            raise InvalidUrl(
+                f"the parameter {unclear[1]} of the database's URL has a +, which some programs read as a space: "
+                "write %20 to keep the data of an existing Loom, or %2B for a +"
+            )
+        query = query.replace("+", "%2B")
+    try:
+        pairs = parse_qsl(query.removesuffix("&"), keep_blank_values=True, strict_parsing=True)
+    except ValueError:
+        raise InvalidUrl(_MALFORMED) from None
+
+    given = dict(pairs)
+    if hosts := [value for name, value in pairs if name == "host" and value]:
+        # SQLAlchemy repeats the parameter for each host. With the last one alone, a failover would be an outage.
+        given["host"] = ",".join(hosts)
+    if "database" in given:
+        given.setdefault("dbname", given.pop("database"))  # the driver's name for it
     return given
+
+
+def _check_one_place(address: Mapping[str, str], query: Mapping[str, str]) -> None:
+    """Refuse a URL that leads to two servers or databases. Raises InvalidUrl.
+
+    For psql the parameters win, and for the driver the parts before them. An installation has its data where the driver
+    went, so following psql would start it on an empty database, or on somebody else's.
+    """
+    if "host" in address and query.keys() & {"host", "port"}:
+        if _list_servers(address) != _list_servers({**address, **query}):
+            raise InvalidUrl(
+                "the database's URL names one server before its path, and a different one in the parameter host or "
+                "port: remove these parameters to keep the data of an existing Loom, or for the server that psql "
+                "uses, write postgresql://USER:PASSWORD@/DATABASE?host=...&port=..."
+            )
+    if "user" in address and query.get("user", address["user"]) != address["user"]:
+        raise InvalidUrl(
+            "the database's URL names one user before its host, and a different one in a parameter: "
+            "remove the parameter user to keep the data of an existing Loom"
+        )
+    if address.get("dbname"):
+        if query.get("dbname", address["dbname"]) != address["dbname"]:
+            raise InvalidUrl(
+                "the database's URL names one database in its path, and a different one in a parameter: "
+                "remove the parameter dbname or database to keep the data of an existing Loom"
+            )
+    elif "dbname" in address:
+        # After a lone /, the driver takes the database that is named like the user, whatever else names one.
+        named = query.get("dbname") or os.environ.get("PGDATABASE")
+        user = address.get("user") or query.get("user") or os.environ.get("PGUSER")
+        if named and named != user:
+            raise InvalidUrl(
+                "the database's URL has an empty path, but dbname or PGDATABASE names a database: write its name "
+                "after the /, or to keep the data of an existing Loom, write the user's name there instead"
+            )
+
+
+def _list_servers(given: Mapping[str, str]) -> list[tuple[str | None, str]]:
+    hosts = _read_hosts(given["host"], given["port"])
+    return [(host.name, str(host.port or os.environ.get("PGPORT") or _DEFAULT_PORT)) for host in hosts]
+
+
+def _read_hosts(names: str, ports: str) -> tuple[Host, ...]:
+    """Return the hosts of two lists with commas. One port applies to all hosts, and wins over that in `name:port`."""
+    each_name = names.split(",")
+    each_port = ports.split(",")
+    if len(each_port) == 1:
+        each_port *= len(each_name)
+    if len(each_port) != len(each_name):
+        raise InvalidUrl("the database's URL has a different number of hosts and ports: give one port for each host")
+    return tuple(map(_read_host, each_name, each_port))
+
+
+def _read_host(text: str, port: str) -> Host:
+    if text.startswith("["):
+        name, _, rest = text[1:].partition("]")
+        own_port = rest.removeprefix(":")
+    elif text.startswith("/") or text.count(":") > 1:
+        # The colons belong to a socket's folder, or to an IPv6 address.
+        name = text
+        own_port = ""
+    else:
+        name, _, own_port = text.partition(":")
+    port = port or own_port
+    if not re.fullmatch("[0-9]{0,5}", port):
+        raise InvalidUrl(_MALFORMED)
+    return Host(name=name or None, port=int(port) if port else None)
 
 
 def _read_timeout(text: str) -> float:
@@ -245,4 +319,4 @@ def _locate_system_roots() -> str:
     file: str | None = ssl.get_default_verify_paths().cafile
     if file is None:
         raise InvalidUrl("sslrootcert is `system`, but this machine has no file of CA certificates: set SSL_CERT_FILE")
-    return quote(file)
+    return file

@@ -8,7 +8,7 @@ from loom.errors import StoreUnavailable
 from loom_cli.commands.doctor.checks.findings import Finding, ok, skip, warn, wrong
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
 from loom_embedded.schemas import SCHEMAS
-from loom_servicekit.database.connecting import NO_BINDING, ONE_HOST, TWO_HOSTS, VERIFY
+from loom_servicekit.database.connecting import NO_BINDING, VERIFY
 from loom_servicekit.database.inspection import DURABILITY, Inspection, OpenSnapshot, inspect_database
 from loom_servicekit.database.migrations import RESTORE_AGAIN, Record, migrations_of, why_different
 from loom_servicekit.database.postgres import COMMIT_DURABLY, STALE_READS, USE_PRIMARY
@@ -35,7 +35,6 @@ async def check_database(settings: DoctorSettings) -> list[Finding]:
     return [
         _check_version(inspection.version),
         *([warn("channel binding", NO_BINDING, VERIFY)] if parse_url(settings.db_url).wants_binding else []),
-        *_check_hosts(settings.db_url),
         _check_durability(inspection),
         *_check_role(inspection),
         _check_pooler(inspection, settings.db_pooler),
@@ -54,7 +53,6 @@ async def check_embedded_database(url: str) -> list[Finding]:
         return [warn("database", found, fix)]
     return [
         ok("database", f"Postgres {inspection.version}"),
-        *_check_hosts(url),
         _check_durability(inspection),
         *([warn("standby", STALE_READS, USE_PRIMARY)] if inspection.reads_standby else []),
         _check_snapshot(inspection.oldest_snapshot),
@@ -65,11 +63,6 @@ def _check_sqlite() -> Iterator[Finding]:
     """Only warn, because the services may run on another machine or on Postgres."""
     if reason := why_too_old():
         yield warn("sqlite", reason, NEWER)
-
-
-def _check_hosts(url: str) -> Iterator[Finding]:
-    if parse_url(url).ignores_host:
-        yield warn("database host", TWO_HOSTS, ONE_HOST)
 
 
 def _check_version(version: int) -> Finding:
