@@ -10,10 +10,12 @@ from loom.buckets.folder import Folder
 from loom.kernel.model import clock_jumps, sleeps
 from loom.kernel.rules import resume
 from loom.worker.step_calls.threads import StepThreads, outwait_shortage
+from loom_event_store.postgres.locked_renewals import LockedRenewals
 from loom_servicekit.database import guest, sqlite
 from loom_servicekit.database.frugal_pool import FrugalPool
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.integration.embedded import test_full_pool as pool
+from tests.integration.event_store import test_locked_renewals as renewals
 from tests.integration.event_store import test_wrong_clocks as clocks
 from tests.integration.event_store.test_wrong_clocks import connection  # noqa: F401 - a fixture
 from tests.integration.providers import test_fronts as fronts
@@ -86,6 +88,16 @@ MUTANTS = {
         (FrugalPool._take_next_turn, "self._urgent or self._ordinary", "self._ordinary or self._urgent"),
         pool.test_a_renewal_overtakes_the_calls_that_wait_for_a_single_connection,
         {"is_batch": False},
+    ),
+    "every renewal waits for its lock": (
+        (LockedRenewals.run, "self._is_one_waiting or ", ""),
+        renewals.test_one_renewal_waits_for_its_lock_and_other_calls_pass,
+        {"idle_s": 0},
+    ),
+    "locked renewals don't take turns": (
+        (LockedRenewals.run, '["renewal"]', "[]"),
+        renewals.test_an_ordinary_call_does_not_wait_behind_all_locked_renewals,
+        {},
     ),
     "the first probe has options": (
         (

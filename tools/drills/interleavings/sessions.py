@@ -204,6 +204,10 @@ class OneConnection:
         self._hook = hook
         self._in_use = asyncio.Lock()  # calls that a shared statement has left out go on one after another
 
+    def has_single_connection(self) -> bool:
+        """Imitate one connection of a larger pool, whose calls wait for their locks."""
+        return False
+
     async def run(self, work: Any, *, again: bool = False, more_s: float = 0, is_urgent: bool = False) -> Any:
         try:
             async with self._in_use:

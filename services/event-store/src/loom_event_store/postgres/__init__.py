@@ -15,5 +15,6 @@ returns a row for each call that it has made. If it returns none for a call, the
 
 Calls that share a transaction never wait for a head: if an execution is locked, its call is decided alone
 (`frequent.py`). Short reads share a statement, too (`shared_reads.py`). Further writes and messages for the same
-execution wait in the process, not at its row lock, where each would occupy a connection (`keyed_lock.py`).
+execution wait in the process, not at its row lock, where each would occupy a connection (`keyed_lock.py`). For the
+same reason, only one renewal at a time waits for a lock (`locked_renewals.py`).
 """

@@ -3,6 +3,10 @@
 -- name: head_of
 SELECT * FROM own.heads WHERE incarnation = :incarnation;
 
+-- name: shorten_lock_waits (postgres)
+-- until the end of the transaction
+SELECT set_config('lock_timeout', '20ms', true);
+
 -- name: lock_heads (postgres)
 -- locks in order of `head`: waits for transactions that write these heads, then returns the rows as they left them
 SELECT * FROM own.heads

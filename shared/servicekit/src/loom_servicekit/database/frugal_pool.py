@@ -71,6 +71,10 @@ class FrugalPool:
         """Let the next calls take turns. They are counted, because a start can take long on a busy host."""
         self._rush_calls = RUSH_CALLS
 
+    def has_paused_logins(self) -> bool:
+        """Return whether a login has failed so recently that the pool doesn't try to grow."""
+        return monotonic() < self._grows_at
+
     async def acquire(self, *, is_urgent: bool = False) -> PoolConnectionProxy[asyncpg.Record]:
         """Return a connection. An urgent call overtakes the others. Only fails if this pool has no connection."""
         patient_until = self._choose_patience()

@@ -298,6 +298,12 @@ class Database:
         idle = self._pool.get_idle_size()
         return {"used": self._pool.get_size() - idle, "idle": idle}
 
+    def has_single_connection(self) -> bool:
+        """Return whether a call that waits in the database would hold up all others."""
+        if isinstance(self._pool, FrugalPool) and self._pool.has_paused_logins():
+            return self._pool.get_size() <= 1
+        return self._pool.get_max_size() == 1
+
     def expect_rush(self) -> None:
         """Keep a frugal pool from growing for a moment, because a brief rush of calls is about to come."""
         if isinstance(self._pool, FrugalPool):
