@@ -16,6 +16,12 @@ from loom_cli.frame.arguments import read_duration
         ("2h", 7_200_000),
         ("1d", 86_400_000),
         ("1h30m", 5_400_000),
+        ("1h 30m", 5_400_000),
+        ("2w", 1_209_600_000),
+        ("5min", 300_000),
+        ("1 hour 30 seconds", 3_630_000),
+        ("PT5M", 300_000),
+        ("P1DT0.5S", 86_400_500),
     ],
 )
 def test_durations_are_parsed_to_milliseconds(text: str, ms: int) -> None:
@@ -23,7 +29,9 @@ def test_durations_are_parsed_to_milliseconds(text: str, ms: int) -> None:
     assert read_duration(text) == ms
 
 
-@pytest.mark.parametrize("text", ["", "-1", "1w", "s", "1 s", "1e3", "١s", "NaN", "inf"])
+@pytest.mark.parametrize(
+    "text", ["", "-1", "1y", "1M", "1mo", "P1M", "P1Y", "P", "PT", "P1DT", "1h 30", "s", "1e3", "١s", "NaN", "inf"]
+)
 def test_invalid_durations_are_refused(text: str) -> None:
     """Negative control for parsed durations: a missing or unknown unit is not guessed."""
     with pytest.raises(ValueError, match="is not a valid duration"):

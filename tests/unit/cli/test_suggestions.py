@@ -1,6 +1,7 @@
 """Suggested commands do what they say when they are pasted into a shell."""
 
 import io
+import logging
 import os
 import re
 import subprocess
@@ -154,6 +155,22 @@ async def test_env_files_set_what_the_environment_lacks(shell, project):
 
     assert (shell.urls, os.environ["REGION"], os.environ["PEM"]) == (["http://127.0.0.1:7400"], "eu", "1\n2")
     assert "-n shop-eu --url http://127.0.0.1:7400 --env-file a.env --env-file b.env " in result.err
+
+
+async def test_an_env_file_is_read_and_checked_although_the_project_has_turned_its_library_off(
+    shell, project, monkeypatch
+):
+    """Django's LOGGING disables the loggers that exist, and a deployment may disable `load_dotenv()`."""
+    monkeypatch.setattr(logging.getLogger("dotenv.main"), "disabled", True)
+    os.environ["PYTHON_DOTENV_DISABLED"] = "1"
+    (project / "good.env").write_text("REGION=eu")
+    (project / "bad.env").write_text("REGION: eu")
+
+    await shell("list", "--env-file", "good.env")
+
+    assert os.environ["REGION"] == "eu"
+    assert os.environ["PYTHON_DOTENV_DISABLED"] == "1"
+    assert "invalid line 1" in (await shell("list", "--env-file", "bad.env")).err
 
 
 @pytest.mark.parametrize("line", ["KEY: hidden", 'KEY="hidden', "set KEY=hidden", "KEY:hidden", "\u200bKEY=hidden"])

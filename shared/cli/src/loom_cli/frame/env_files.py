@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+import logging
 import os
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from io import StringIO
 from pathlib import Path
@@ -23,9 +24,16 @@ _READ_EARLY = {
 
 def load_env_files(paths: Iterable[str]) -> None:
     """Set the variables that aren't set yet. A later file overrides an earlier one. Raises Invalid, and sets none."""
-    pairs = [pair for path in paths for pair in _read_pairs(path)]
-    if pairs:
-        os.environ.update(_expand(pairs, os.environ))
+    # As one text, a later file can both override and refer to the variables of an earlier one.
+    text = "\n".join(map(_read_file, paths))
+
+    from dotenv import load_dotenv
+
+    # That switch is meant for a program's own call. Here it would silently ignore an option that the user has typed.
+    switch = os.environ.pop("PYTHON_DOTENV_DISABLED", None)
+    load_dotenv(stream=StringIO(os.fsdecode(text.encode())))  # UTF-8 in any locale
+    if switch is not None:
+        os.environ["PYTHON_DOTENV_DISABLED"] = switch
 
 
 @contextmanager
@@ -44,34 +52,56 @@ def watch_variables(warn: Callable[[str], None]) -> Iterator[None]:
         )
 
 
-def _expand(pairs: Iterable[tuple[str, str]], environ: Mapping[str, str]) -> dict[str, str]:
-    """Return the variables that `environ` lacks, with each `${NAME}` replaced."""
-    from dotenv.variables import parse_variables
-
-    found: dict[str, str] = {}
-    for name, value in pairs:
-        if name not in environ:
-            found[name] = "".join(part.resolve({**found, **environ}) for part in parse_variables(value))
-    return found
-
-
-def _read_pairs(path: str) -> list[tuple[str, str]]:
+def _read_file(path: str) -> str:
+    """Return the text of a valid file. Raises Invalid, without quoting a line, because it may be secret."""
     try:
-        return list(_list_pairs(decode_text(Path(path).read_bytes())))
+        text = StringIO(decode_text(Path(path).read_bytes()), newline=None).read()
     except OSError as error:
         raise Invalid(f"--env-file {path} can't be read: {error.strerror}") from None
     except ValueError as error:
         raise Invalid(f"--env-file {path} {error}") from None
+    if (line := _locate_invalid_line(text)) is not None:
+        raise Invalid(f"--env-file {path} has an invalid line {line}: write NAME=value, and close all quotes")
+    return text
 
 
-def _list_pairs(text: str) -> Iterator[tuple[str, str]]:
-    """Yield names and values. Raises ValueError for an invalid line, without quoting it, because it may be secret."""
-    from dotenv.parser import parse_stream
+def _locate_invalid_line(text: str) -> int | None:
+    """Return the number of a line that the library would skip. The command could then use the wrong server."""
+    from dotenv import dotenv_values
 
-    for binding in parse_stream(StringIO(text, newline=None)):
-        name, statement = binding.key, binding.original.string  # it begins with the empty lines above it
-        if binding.error or (name and not (name.isprintable() and (binding.value is not None or name.isidentifier()))):
-            line = binding.original.line + statement.count("\n", 0, len(statement) - len(statement.lstrip()))
-            raise ValueError(f"has an invalid line {line}: write NAME=value, and close all quotes")
-        if name and binding.value is not None:  # a name alone leaves its variable as it is
-            yield os.fsdecode(name.encode()), os.fsdecode(binding.value.encode())  # UTF-8 in any locale
+    with _catch_warnings() as warnings:
+        values = dotenv_values(stream=StringIO(text), interpolate=False)
+    lines = list(enumerate(text.split("\n"), 1))
+    if warnings:
+        # The library counts the empty lines above a statement as its beginning.
+        first = int(warnings[0].getMessage().rpartition(" ")[2])
+        return next((number for number, line in lines[first - 1 :] if line.strip()), first)
+    for name, value in values.items():
+        is_misspelled = value is None and not name.isidentifier()  # `KEY:value` is read as a name without a value
+        if is_misspelled or not name.isprintable():
+            return next((number for number, line in lines if name in line), 1)
+    return None
+
+
+@contextmanager
+def _catch_warnings() -> Iterator[list[logging.LogRecord]]:
+    """Collect what the library logs, which is its only report of an invalid line."""
+    records: list[logging.LogRecord] = []
+
+    def catch(record: logging.LogRecord) -> bool:
+        records.append(record)
+        return False
+
+    logger = logging.getLogger("dotenv.main")
+    level = logger.level
+    was_disabled = logger.disabled
+    # Under `manage.py`, the project's LOGGING may have silenced it.
+    logger.setLevel(logging.WARNING)
+    logger.disabled = False
+    logger.addFilter(catch)
+    try:
+        yield records
+    finally:
+        logger.removeFilter(catch)
+        logger.setLevel(level)
+        logger.disabled = was_disabled

@@ -1,4 +1,4 @@
-"""Durations and points in time as people type them: `500ms`, `1h30m`, `30d`, `2027-01-04`."""
+"""Durations and points in time as people type them: `500ms`, `1h 30m`, `2w`, `PT5M`, `2027-01-04`."""
 
 from __future__ import annotations
 
@@ -13,14 +13,32 @@ LAST = Instant(253_370_764_800_000)  # the year 9999 begins; later times have no
 UNITS_MS = {"ms": 1, "s": 1_000, "m": 60_000, "h": 3_600_000, "d": 86_400_000}
 FORMS = "500ms, 90s, 5m, 2h or 1d"
 
-_PART = r"([0-9]+(?:\.[0-9]+)?)(ms|s|m|h|d)"
+_SPELLINGS = {
+    UNITS_MS["ms"]: "ms",
+    UNITS_MS["s"]: "s sec secs second seconds",
+    UNITS_MS["m"]: "m min mins minute minutes",
+    UNITS_MS["h"]: "h hr hrs hour hours",
+    UNITS_MS["d"]: "d day days",
+    7 * UNITS_MS["d"]: "w week weeks",
+}
+"""Months and years are left out, because their lengths vary. So are capitals, because `1M` could mean a month."""
+
+_SPELLED_MS = {word: ms for ms, words in _SPELLINGS.items() for word in words.split()}
+_NUMBER = r"[0-9]+(?:\.[0-9]+)?"
+_PART = rf"({_NUMBER}) ?([a-z]+)"
+_ISO_8601 = rf"P(?:{_NUMBER}W)?(?:{_NUMBER}D)?(?:T(?=.)(?:{_NUMBER}H)?(?:{_NUMBER}M)?(?:{_NUMBER}S)?)?"
 
 
 def parse_duration(text: str) -> int | None:
     """Return the milliseconds of numbers with units. None for any other text, also for a bare number."""
-    if not re.fullmatch(f"({_PART})+", text):
+    if re.fullmatch(_ISO_8601, text):
+        text = text.removeprefix("P").replace("T", "").lower()
+    if not re.fullmatch(f"{_PART}(?: ?{_PART})*", text):
         return None
-    return round(sum(Fraction(number) * UNITS_MS[unit] for number, unit in re.findall(_PART, text)))
+    parts = re.findall(_PART, text)
+    if any(unit not in _SPELLED_MS for _, unit in parts):
+        return None
+    return round(sum(Fraction(number) * _SPELLED_MS[unit] for number, unit in parts))
 
 
 def read_moment(text: str, now: Instant) -> Instant:
