@@ -14,6 +14,7 @@ import pytest
 import loom
 from tests.fixtures.cli.processes import LOOM, PATIENCE_S, environ, loom_dev
 from tests.fixtures.ports import keepable_ports, keepable_row
+from tests.fixtures.scrapes import Scrape
 from tests.fixtures.waiting import until
 
 NUMBERS = itertools.count()
@@ -42,12 +43,12 @@ def url(tmp_path_factory):
 
 
 @contextmanager
-def run_copies(folder, url, *words, program=PROGRAM):
+def run_copies(folder, url, *words, program=PROGRAM, **variables):
     """Run two copies in a process group of their own, and in a namespace of their own."""
     (folder / "jobs.py").write_text(program)
     namespace = f"copies-{next(NUMBERS)}"
     words = [*LOOM, "run", "jobs.py", "--workers", "2", "--concurrency", "1", "--url", url, "-n", namespace, *words]
-    variables = environ(XDG_STATE_HOME=str(folder / "state"))
+    variables = environ(XDG_STATE_HOME=str(folder / "state"), **variables)
     with (
         (folder / "log").open("w") as log,
         subprocess.Popen(words, cwd=folder, env=variables, stderr=log, start_new_session=True) as parent,
@@ -133,6 +134,59 @@ async def test_a_dead_copy_is_replaced_ever_later_under_its_name_and_port(tmp_pa
                     ]
 
         await until(scrape, lambda statuses: statuses == [200, 200], within_s=PATIENCE_S)
+        await client.close()
+
+
+METRICS = """
+import prometheus_client
+
+MAILS = prometheus_client.Counter("mails", "")
+MAILS.inc(3)
+ALIVE = prometheus_client.Gauge("alive", "", multiprocess_mode="livesum")
+ALIVE.inc()
+"""
+
+
+@pytest.mark.parametrize(("has_folder", "mails_after_crash"), [(True, 9), (False, 6)])
+async def test_the_ports_of_all_copies_count_each_mail_once(tmp_path, url, has_folder, mails_after_crash):
+    """Each copy sends three mails when it starts. Only a folder keeps those of a dead copy."""
+    port = keepable_row(2)
+    (tmp_path / "counts").mkdir()
+    variables = {"PROMETHEUS_MULTIPROC_DIR": str(tmp_path / "counts")} if has_folder else {}
+
+    def scrape():
+        with suppress(OSError):
+            return Scrape.of([port, port + 1])
+
+    async def add_up(name):
+        found = await until(lambda: asyncio.to_thread(scrape), within_s=PATIENCE_S)
+        return sum(sample.value for sample in found.samples if sample.name == name)
+
+    with run_copies(tmp_path, url, "--metrics-port", str(port), program=METRICS + PROGRAM, **variables) as (_, client):
+        await until(lambda: (tmp_path / "log").read_text().count("Ctrl-C") == 2, within_s=PATIENCE_S)
+        await until(lambda: add_up("mails_total"), lambda mails: mails >= 6, within_s=PATIENCE_S)
+        assert await add_up("mails_total") == 6
+
+        os.kill((await read_pids(tmp_path / "imports", 2))[0], signal.SIGKILL)
+        await read_pids(tmp_path / "imports", 3)
+
+        await until(lambda: add_up("mails_total"), lambda mails: mails == mails_after_crash, within_s=PATIENCE_S)
+        await until(lambda: add_up("alive"), lambda alive: alive == 2, within_s=PATIENCE_S)
+        await client.close()
+
+
+async def test_a_dead_copy_is_replaced_although_the_log_cannot_be_written(tmp_path, url):
+    """The parent reports the death, and the new copy announces itself."""
+    (tmp_path / "log").symlink_to("/dev/full")
+    with run_copies(tmp_path, url) as (parent, client):
+        for copy in await read_pids(tmp_path / "imports", 2):
+            os.kill(copy, signal.SIGKILL)
+        (tmp_path / "go").touch()
+
+        job = await client.start(loom.workflow_ref("hold"), "attempts")
+
+        assert await job.result(timeout=PATIENCE_S) in (await read_pids(tmp_path / "imports", 3))[2:]
+        assert parent.poll() is None
         await client.close()
 
 

@@ -1,6 +1,7 @@
 """`loom docs` lists, prints and searches the manual."""
 
 import io
+import json
 import pydoc
 import re
 import tomllib
@@ -80,6 +81,27 @@ async def test_a_miss_says_what_to_try(words, advice, index, monkeypatch):
 
     assert (result.exit, result.out) == (2, "")
     assert advice in result.err
+
+
+async def test_a_page_is_found_without_its_folder():
+    """The guide is printed, and its special cases are suggested."""
+    shell = Shell()
+
+    short = await shell("docs", "jobs")
+
+    assert short.out == (await shell("docs", "jobs/jobs")).out
+    assert "loom docs special-cases/jobs" in short.err
+    assert (await shell("docs", "jobs#retries")).out == (await shell("docs", "jobs/jobs#retries")).out
+
+
+@pytest.mark.parametrize("words", [["--workers"], ["run", "--workers=4"]])
+async def test_an_option_is_searched_for(words, index, monkeypatch):
+    """The command's own options keep their meaning."""
+    monkeypatch.setattr("loom_cli.commands.docs.Index", lambda _: index)
+
+    result = await Shell()("docs", *words, "--json")
+
+    assert "workers/workers#use-every-core" in [answer["page"] for answer in json.loads(result.out)[:3]]
 
 
 def test_only_a_long_text_on_a_terminal_is_paged(monkeypatch):

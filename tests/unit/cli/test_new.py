@@ -98,3 +98,24 @@ async def test_new_keeps_an_existing_conftest_and_test(shell, tmp_path, monkeypa
     assert (refused.exit, "test_taken.py already exists" in refused.err) == (2, True)
     assert sorted(os.listdir(tmp_path)) == ["conftest.py", "hello.py", "test_hello.py", "test_taken.py"]
     assert {(tmp_path / name).read_text() for name in ("conftest.py", "test_taken.py")} == {"# mine"}
+
+
+@pytest.mark.parametrize("name", ["email", "time", "pydantic", "shop"])
+async def test_new_writes_no_test_that_would_import_a_different_module(shell, project, name):
+    """The name may be taken by the standard library, by an installed package, or by one of the project."""
+    (project / "shop").mkdir()
+    (project / "shop" / "__init__.py").touch()
+
+    result = await shell("new", name, "--test")
+
+    assert result.exit == 2
+    assert f"such as my_{name}" in result.err
+    assert os.listdir(project) == ["shop"]
+
+
+async def test_a_plain_folder_does_not_take_the_name_of_a_test(shell, project, monkeypatch):
+    """Python prefers the file."""
+    (project / "invoices").mkdir()
+    monkeypatch.syspath_prepend(project)
+
+    assert (await shell("new", "invoices", "--test")).exit == 0

@@ -7,9 +7,11 @@ import os
 import sys
 from collections.abc import Sequence
 from io import TextIOWrapper
+from typing import TextIO
 
 from loom_cli.exits import Exit
 from loom_cli.menu import PORTS, answer_at_once
+from loom_cli.writing import OutputLost, writing_output
 
 GC_THRESHOLDS = (50_000, 20, 100)
 """How many new objects make Python look for cyclic garbage. Calls leave almost none, and by default it looks after 700,
@@ -28,7 +30,8 @@ def main(argv: Sequence[str] | None = None, *, program: tuple[str, ...] = (), wo
     words = sys.argv[1:] if argv is None else argv
     try:
         if answer := answer_at_once(words):
-            print(answer, flush=True)
+            with writing_output():
+                print(answer, flush=True)
             return Exit.COMPLETED
         match words:
             case ["healthcheck", service] | ["healthcheck", service, "--live"] if service in PORTS:
@@ -44,8 +47,20 @@ def main(argv: Sequence[str] | None = None, *, program: tuple[str, ...] = (), wo
     except KeyboardInterrupt:
         return 130
     except BrokenPipeError:  # the reader of our output has gone, as in `loom list | head -1`: end quietly
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        _discard(sys.stdout)
         return Exit.COMPLETED
+    except OutputLost as error:
+        _discard(sys.stdout)
+        try:
+            print(f"loom: {error}", file=sys.stderr, flush=True)
+        except OSError:  # stderr is on the same disk
+            _discard(sys.stderr)
+        return Exit.FAILED
+
+
+def _discard(stream: TextIO) -> None:
+    """Drop what the stream still holds. Python would fail to write it when it exits, and change the exit code."""
+    os.dup2(os.open(os.devnull, os.O_WRONLY), stream.fileno())
 
 
 if __name__ == "__main__":

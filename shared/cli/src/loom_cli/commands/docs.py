@@ -31,6 +31,11 @@ async def _docs(args: Namespace, session: Session) -> Exit:
         _print_page(list_pages()[name], anchor, output)
     elif name in list_files():
         _print_file(list_files()[name], output)
+    elif pages := [page for page in list_pages().values() if page.name.endswith(f"/{name}")]:
+        # The guides come first, and the special cases of the same name later.
+        _print_page(pages[0], anchor, output)
+        for other in pages[1:]:
+            output.hint(output.commands.format_local("docs", other.name), other.title)
     else:
         _print_answers(asked, output)
     return Exit.COMPLETED
@@ -83,11 +88,13 @@ The manual is part of the package, so it matches your version and needs no netwo
 
     loom docs                          # lists the pages
     loom docs jobs/jobs                # prints a page
+    loom docs jobs                     # the same, without its folder
     loom docs jobs/jobs#retries        # prints a section
     loom docs rate limit               # searches
+    loom docs --workers                # searches for an option
     loom docs examples/shop.py         # prints an example
     cp -r "$(loom docs examples/tutorial)" shop    # for a folder, it prints the path
 
 On a terminal, long texts open in your pager. Set `PAGER=cat` to turn that off.
 """
-COMMAND = Command("docs", _declare, _docs, details=DETAILS, service=None)
+COMMAND = Command("docs", _declare, _docs, details=DETAILS, service=None, takes_options_as_words=True)

@@ -5,7 +5,9 @@ from __future__ import annotations
 import keyword
 import os
 import re
+import sys
 from argparse import ArgumentParser, ArgumentTypeError, Namespace
+from importlib.util import find_spec
 from pathlib import Path
 
 from loom_cli.exits import Exit
@@ -13,6 +15,7 @@ from loom_cli.frame.command import DEFAULT_URL, Command, Session, point_at
 from loom_cli.frame.output import Output
 
 _NAME = re.compile(r"[a-z][a-z0-9_]{0,59}")
+_OF_PYTEST = ("iniconfig", "packaging", "pluggy", "py", "pygments")  # its imports, which may not be installed yet
 
 TEMPLATE = '''"""A first workflow. Run `loom dev NAME.py`, then `loom start NAME --wait` in another terminal."""
 
@@ -85,6 +88,12 @@ async def _new(args: Namespace, session: Session) -> Exit:
     if taken := list(filter(os.path.lexists, files)):
         output.say(f"loom: {taken[0]} already exists; choose another name")
         return Exit.USAGE
+    if args.test and _is_other_module(args.name):
+        output.say(
+            f"loom: Python already has a module '{args.name}', which the test could import instead of {path}; "
+            f"choose another name, such as my_{args.name}"
+        )
+        return Exit.USAGE
     for each, template in files.items():
         _write(each, template.replace("NAME", args.name))
     output.value({"path": str(path), "workflow": args.name}, str(path))
@@ -96,6 +105,14 @@ async def _new(args: Namespace, session: Session) -> Exit:
     output.hint(start, f"in a second terminal: runs the {'job' if args.job else 'workflow'} and prints its result")
     output.hint(output.commands.format_local("docs"), "lists the pages of the manual; add words to search it")
     return Exit.COMPLETED
+
+
+def _is_other_module(name: str) -> bool:
+    """Return whether `import name` finds something already. A folder without `__init__.py` loses against a file."""
+    if name in sys.stdlib_module_names or name in _OF_PYTEST or Path(name, "__init__.py").exists():
+        return True
+    spec = find_spec(name)
+    return spec is not None and spec.origin is not None
 
 
 def _add_conftest(output: Output) -> None:

@@ -51,6 +51,8 @@ class Command:
     details: str = ""
     service: str | None = "client"
     acts: tuple[Act, ...] = ()
+    takes_options_as_words: bool = False
+    """An option that the command doesn't have is an argument, as in `loom docs --workers`."""
 
     @property
     def summary(self) -> str:

@@ -17,7 +17,9 @@ from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.model.tallies import Tally
 from loom.kernel.text.commands import Commands
 from loom.kernel.text.tallies import format_tally
+from loom.worker.step_calls.output import require_stdout
 from loom_cli.frame.advice import advise, exit_of_error
+from loom_cli.writing import writing_output
 
 if TYPE_CHECKING:
     from rich.console import Console, RenderableType
@@ -66,7 +68,7 @@ class Output:
     def result(self, document: Any, *blocks: Block) -> None:
         """Print the command's result: `document` with --json or if there are no blocks, else the blocks."""
         if self.json or not blocks:
-            _print_json(document, self._stdout)
+            self._print(_format_json(document, self._stdout))
             return
         for position, block in enumerate(blocks):
             if position and not isinstance(block, TextBlock):
@@ -96,7 +98,7 @@ class Output:
         if isinstance(self._stdout, TextIOWrapper):
             self._stdout.reconfigure(encoding="utf-8")
         for line in text.split("\n")[:-1]:
-            _print_json(RawJson(line), self._stdout)
+            self._print(_format_json(RawJson(line), self._stdout))
 
     def say(self, text: str) -> None:
         """Print a message on stderr."""
@@ -116,7 +118,7 @@ class Output:
         advice = advise(error, url, self.commands)
         if self.json:
             form = {"code": error.code, "detail": error.detail, "exit": int(exit_of_error(error)), "next": advice}
-            _print_json({**_plain(error.extensions), **form}, self._stderr)
+            print(_format_json({**_plain(error.extensions), **form}, self._stderr), file=self._stderr, flush=True)
             return
         self.say(f"loom: {error.code}: {error.detail}")
         for name, value in error.extensions.items():
@@ -184,15 +186,16 @@ class Output:
             self._print(line)
 
     def _print(self, line: str) -> None:
-        print(line, file=self._stdout, flush=True)
+        with writing_output(), require_stdout():
+            print(line, file=self._stdout, flush=True)
 
 
-def _print_json(document: Any, stream: TextIO) -> None:
-    """Print the document as it was written. On a terminal, control characters get JSON's escapes."""
+def _format_json(document: Any, stream: TextIO) -> str:
+    """Return the document as it was written. On a terminal, control characters get JSON's escapes."""
     text: str = encode(document)
     if stream.isatty():  # a carriage return can only be between values
         text = _CONTROLS.sub(lambda found: f"\\u{ord(found[0]):04x}", text.replace("\r", ""))
-    print(text, file=stream, flush=True)
+    return text
 
 
 def _plain(fields: dict[str, Any]) -> dict[str, Any]:

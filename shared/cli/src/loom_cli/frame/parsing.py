@@ -9,6 +9,7 @@ from typing import Any, NoReturn
 from loom_cli.frame.acts import ActParsers
 from loom_cli.frame.command import Command
 from loom_cli.frame.help import ParagraphFormatter, describe
+from loom_cli.writing import writing_output
 
 _MASK = "\0"
 """Hides a leading `-` from argparse, whose own handling of `--` differs between versions. No real word contains it."""
@@ -32,6 +33,11 @@ class Parser(ArgumentParser):
 
     def format_help(self) -> str:
         return self.acts.choose_help(self, self.words).format_help() if self.acts else super().format_help()
+
+    def print_help(self, file: Any = None) -> None:
+        """Print the help. argparse's own method ignores a failed write."""
+        with writing_output():
+            print(self.format_help(), end="", file=file, flush=True)
 
     def format_usage(self) -> str:
         return self.acts.choose_help(self, self.words).format_usage() if self.acts else super().format_usage()
@@ -75,6 +81,11 @@ def parse_words(command: Command, words: Sequence[str], warn: Callable[[str], No
     """
     parser, masked = parser_of(command), _mask(words)
     parser.words = words
+    if command.takes_options_as_words:
+        own = parser._option_string_actions
+        masked = [
+            _MASK + word if word.startswith("-") and word.partition("=")[0] not in own else word for word in masked
+        ]
     short = (word for word in masked if word.startswith("-") and not word.startswith("--"))  # not a mistyped option
     if any(word.partition("=")[0] not in parser._option_string_actions for word in short):
         parser.advice = "\nif a value begins with -, write --option=VALUE, or put the arguments last and after --"

@@ -16,6 +16,7 @@ from dataclasses import dataclass, field
 
 from loom import system
 from loom.threads import start_thread
+from loom.worker.step_processes.keeper import forget_live_gauges
 from loom_cli.exits import Exit
 from loom_cli.frame.output import Output
 
@@ -130,6 +131,7 @@ class Copies:
             return await copy.wait()
         finally:
             self._dismiss(self._running.pop(number))
+            forget_live_gauges(copy.pid)  # or the steps that a dead copy was running would count for ever
 
     def _on_signal(self) -> None:
         if self._stopping.is_set():

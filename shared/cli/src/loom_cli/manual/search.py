@@ -37,6 +37,8 @@ WEIGHTS = {
 }
 """By a page's name or folder. Guides have 1, and so come before references and lists of links."""
 
+_OPTION = re.compile(r"--[a-z][a-z-]*")
+
 Scores = dict[str, dict[int, float]]
 """For each term, the score of each text that has it, by the text's position in a list."""
 
@@ -85,16 +87,22 @@ class Index:
         self.page_scores = _score(list(of_pages.values()))
 
     def search(self, question: str) -> list[Answer]:
-        """Return the best section of each page that has any of the words, the best page first."""
+        """Return the best section of each page that has any of the words, the best page first.
+
+        Sections that mention an option of the question most often come first, or `--workers` would find any worker.
+        """
         terms = list(dict.fromkeys(with_pairs(list_terms(question))))
+        options = set(_OPTION.findall(question))
         of_pages = _add_up(self.page_scores, terms)
-        best: dict[Page, tuple[float, Answer]] = {}
+        best: dict[Page, tuple[tuple[int, float], Answer]] = {}
         for position, score in sorted(_add_up(self.section_scores, terms).items()):
             answer = self.answers[position]
             total = weigh(answer.page) * (score + WHOLE_PAGE * of_pages[self.pages.index(answer.page)])
-            if answer.page not in best or total > best[answer.page][0]:
-                best[answer.page] = total, answer
-        return [answer for _, answer in sorted(best.values(), key=lambda each: -each[0])]
+            mentions = sum(option in options for option in _OPTION.findall(answer.section.text))
+            rank = mentions, total
+            if answer.page not in best or rank > best[answer.page][0]:
+                best[answer.page] = rank, answer
+        return [answer for _, answer in sorted(best.values(), key=lambda each: each[0], reverse=True)]
 
 
 def weigh(page: Page) -> float:

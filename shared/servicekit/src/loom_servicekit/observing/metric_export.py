@@ -63,15 +63,27 @@ def is_pushed(environ: Mapping[str, str]) -> bool:
 
 @contextmanager
 def export_metrics(
-    service: str, roles: Set[str], settings: MetricsSettings, environ: Mapping[str, str] = os.environ
+    service: str,
+    roles: Set[str],
+    settings: MetricsSettings,
+    environ: Mapping[str, str] = os.environ,
+    *,
+    serves_folder: bool = True,
 ) -> Iterator[None]:
-    """Export the metrics of this process. `roles`: the services whose work it does. Needs a running event loop."""
+    """Export the metrics of this process. `roles`: the services whose work it does. Needs a running event loop.
+
+    Turn `serves_folder` off if another process serves the same PROMETHEUS_MULTIPROC_DIR.
+    """
     with ExitStack() as opened:
         readers: list[MetricReader] = []
         if settings.port is not None:
             readers += opened.enter_context(
                 _serve_prometheus(
-                    settings.host, settings.port, is_alone=not is_pushed(environ), has_steps="worker" in roles
+                    settings.host,
+                    settings.port,
+                    is_alone=not is_pushed(environ),
+                    has_steps="worker" in roles,
+                    serves_folder=serves_folder,
                 )
             )
         if is_pushed(environ):
@@ -101,7 +113,9 @@ def _install_provider(service: str, readers: list[MetricReader]) -> Iterator[Non
 
 
 @contextmanager
-def _serve_prometheus(host: str, port: int, *, is_alone: bool, has_steps: bool = False) -> Iterator[list[MetricReader]]:
+def _serve_prometheus(
+    host: str, port: int, *, is_alone: bool, has_steps: bool = False, serves_folder: bool = True
+) -> Iterator[list[MetricReader]]:
     """Serve scrapes from a thread, so that they work while the loop is blocked. If the port is taken, only log it.
 
     `is_alone`: no other exporter needs the metrics. `has_steps`: the user's code runs here, and may have metrics.
@@ -125,7 +139,7 @@ def _serve_prometheus(host: str, port: int, *, is_alone: bool, has_steps: bool =
     log.info("metrics on http://%s:%d/metrics", host, server.server_port)
     of_process = ProcessCollector(registry=registry)
     if has_steps:
-        registry.register(UserMetrics(of_process.collect()))
+        registry.register(UserMetrics(of_process.collect(), serves_folder=serves_folder))
     if is_alone and not has_folder():  # Loom's histograms would be written to the user's folder, and fail without it
         for metric in CATALOGUE:
             if isinstance(metric, Histogram):

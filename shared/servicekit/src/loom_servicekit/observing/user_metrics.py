@@ -31,10 +31,12 @@ def has_folder() -> bool:
 class UserMetrics(Collector):
     """The multiprocess folder and the default registry, without whatever would spoil a scrape of Loom's metrics.
 
-    `beside`: the metrics on the same port that aren't in the catalogue.
+    `beside`: the metrics on the same port that aren't in the catalogue. Without `serves_folder`, another port serves
+    the folder's sums, so this one omits those metrics. They would otherwise count once for each port.
     """
 
-    def __init__(self, beside: Iterable[Metric]) -> None:
+    def __init__(self, beside: Iterable[Metric], *, serves_folder: bool = True) -> None:
+        self._serves_folder = serves_folder
         stems = [metric.name.removesuffix("_total") for metric in CATALOGUE] + [metric.name for metric in beside]
         self._own_names = {"target_info", *(stem + suffix for stem in stems for suffix in _SUFFIXES)}
         self._lock = threading.Lock()  # each scrape has a thread
@@ -63,19 +65,19 @@ class UserMetrics(Collector):
         metrics: list[Metric] = []
         taken = set(self._own_names)
         try:
-            for metric in self._iterate_valid():
-                names = {metric.name, *(sample.name for sample in metric.samples)}
-                # Prometheus rejects a scrape with a repeated name. Both registries have the metrics of the process.
-                if taken.isdisjoint(names):
+            # The folder comes first, because its sums include this process.
+            for metric in self._iterate_valid([_Folder()] if has_folder() else []):
+                if _take_names(metric, taken) and self._serves_folder:
                     metrics.append(metric)
-                    taken |= names
+            # The registry's own `collect` ends at the first error.
+            for metric in self._iterate_valid(list(REGISTRY._collector_to_names)):
+                if _take_names(metric, taken):
+                    metrics.append(metric)
         finally:
             reading.set_result(metrics)
 
-    def _iterate_valid(self) -> Iterator[Metric]:
-        """Yield the folder first, because its sums include this process."""
-        folders = [_Folder()] if has_folder() else []
-        for collector in (*folders, *list(REGISTRY._collector_to_names)):  # its own `collect` ends at the first error
+    def _iterate_valid(self, collectors: Iterable[Collector]) -> Iterator[Metric]:
+        for collector in collectors:
             try:
                 found = _Fixed(list(collector.collect()))
                 # A value that can't be written would otherwise fail the whole response.
@@ -91,6 +93,18 @@ class UserMetrics(Collector):
         if message not in self._warned:
             self._warned.add(message)
             log.warning("%s", message, exc_info=with_error)
+
+
+def _take_names(metric: Metric, taken: set[str]) -> bool:
+    """Add the metric's names to `taken`, or return False if one is there already.
+
+    Prometheus rejects a scrape with a repeated name. Both registries have the metrics of the process.
+    """
+    names = {metric.name, *(sample.name for sample in metric.samples)}
+    if not taken.isdisjoint(names):
+        return False
+    taken.update(names)
+    return True
 
 
 class _Folder(Collector):

@@ -9,8 +9,8 @@ import io
 import os
 import select
 import sys
-from collections.abc import Callable
-from contextlib import suppress
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
 from functools import partial
 from typing import Any
 
@@ -18,6 +18,7 @@ STDOUT = 1
 STDERR = 2
 
 _unread: dict[int, int] = {}  # for each output that now leads to /dev/null, a descriptor of the real one
+_dropped: dict[int, OSError] = {}  # for each output, the error of the last write that was dropped
 
 
 def ignore_failed_writes() -> None:
@@ -25,20 +26,35 @@ def ignore_failed_writes() -> None:
 
     The streams are changed in place, because log handlers already refer to them.
     """
-    for stream in (sys.__stdout__, sys.__stderr__):
+    for descriptor, stream in ((STDOUT, sys.__stdout__), (STDERR, sys.__stderr__)):
         buffer = getattr(stream, "buffer", None)
         file = getattr(buffer, "raw", buffer)  # `python -u` has no buffer in between
         if isinstance(file, io.FileIO) and "write" not in vars(file):
-            vars(file)["write"] = partial(_write_or_drop, file.write)
+            vars(file)["write"] = partial(_write_or_drop, descriptor, file.write)
 
 
-def _write_or_drop(write: Callable[[Any], int | None], data: Any) -> int | None:
+def _write_or_drop(descriptor: int, write: Callable[[Any], int | None], data: Any) -> int | None:
     try:
         return write(data)
     except OSError as error:
         if error.errno is None:  # a signal handler has raised it, such as a step's own timeout
             raise
+        _dropped[descriptor] = error
         return len(data)
+
+
+@contextmanager
+def require_stdout() -> Iterator[None]:
+    """Raise the OSError of a write to stdout that was dropped during this block. A command's result must not get lost.
+
+    The write may be that of another thread, because all threads flush the same buffer.
+    """
+    _dropped.pop(STDOUT, None)
+    yield
+    error = _dropped.pop(STDOUT, None)
+    # A reader that has left, such as `head`, doesn't want the rest.
+    if error is not None and not isinstance(error, BrokenPipeError):
+        raise error
 
 
 def divert_unread_output() -> None:
