@@ -99,7 +99,7 @@ async def test_generated_clients_get_the_defaults_of_the_service(ask):
     assert schemas["OwnPolicy"]["properties"]["failed"]["default"] == "default"
 
 
-@pytest.mark.parametrize("time", ["30", "6M", "1 day", "-1d", "9" * 30 + "d"])
+@pytest.mark.parametrize("time", ["30", "6M", "1 month", "-1d", "9" * 30 + "d"])
 async def test_a_wrong_duration_is_refused(ask, time):
     """A text needs a unit, and the result must fit into 63 bits."""
     problem = await ask("PUT", "/v1/policies/shop", {"keep": {"failed": time}})
