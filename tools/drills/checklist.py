@@ -18,7 +18,7 @@ from pathlib import Path
 
 from tests.fixtures.paths import ROOT
 
-CHANGED_CALLS = "append,claim_runnable,heartbeat,purge,read_reply,rerun,resume,start,start_children,switch_feature"
+CHANGED_CALLS = "append,claim_runnable,heartbeat,request_permit,rerun,set_pause,start,start_children,switch_feature"
 """The calls whose rule or SQL has changed since the last release."""
 
 DRILLS: Mapping[str, Sequence[str]] = {

@@ -203,10 +203,10 @@ async def test_server_and_worker_both_log_that_the_worker_is_too_old(data, monke
     """A fresh database has all gates on."""
 
     async def have_both_warned():
-        return len({each.name for each in caplog.records if "only knows 7: upgrade" in each.message}) == 2
+        return len({each.name for each in caplog.records if "only knows 12: upgrade" in each.message}) == 2
 
-    monkeypatch.setattr("loom.worker.runner.REPLAY", 7)
+    monkeypatch.setattr("loom.worker.runner.REPLAY", 12)
     async with loom.embedded(data, WORKFLOWS) as client:
         await until(have_both_warned)
 
-        assert [each.replay for each in (await client.store.ask(c.ListWorkers(namespace="default"))).items] == [7]
+        assert [each.replay for each in (await client.store.ask(c.ListWorkers(namespace="default"))).items] == [12]

@@ -9,7 +9,7 @@ from dataclasses import replace
 import pytest
 
 from loom.client.audit import audit_one, audit_pages, repair_one
-from loom.errors import Deleted, NotFound
+from loom.errors import Deleted
 from loom.kernel import calls as c
 from loom.kernel.audit.queries import NEW_MS
 from loom.kernel.model.heads import Status
@@ -198,15 +198,3 @@ async def test_each_lane_visits_its_executions(subject):
     assert [await spend(lane) for lane in ("new", "new", "live", "all")] == [14, 0, 5, 10]
     await damage(waiting, status=Status.COMPLETED)
     assert [finding.code for finding in (await subject.store.ask(c.AuditNext(lane="live"))).findings] == ["stranded"]
-
-
-async def test_the_supervisor_waits_for_an_event_store_that_has_no_audit():
-    """During an upgrade it may be the newer of the two."""
-
-    class Older(Metered):
-        async def ask(self, call):
-            if isinstance(call, c.AuditNext):
-                raise NotFound("no such route")
-            return await self.store.ask(call)
-
-    assert await supervise(Older(memory_subject().store), 500).step() is None

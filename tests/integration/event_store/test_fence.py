@@ -9,7 +9,6 @@ import pytest
 
 from loom.ids import Incarnation, Token
 from loom.kernel import calls as c
-from loom.kernel.store.digests import grant_hash
 from loom_conformance import Subject
 from loom_conformance.harness import Harness, event, mint, mint_grant_secret
 from loom_conformance.waits import timer
@@ -114,42 +113,3 @@ async def test_postgres_inlines_the_fence(owner):
     await owner.execute(FENCE.replace("IMMUTABLE AS", "IMMUTABLE SET search_path = event_store AS"))
 
     assert "holds_grant" in str(await owner.fetch(plan))
-
-
-async def test_functions_of_e5541ca_still_make_their_calls(harness, database):
-    """That release's services call them by the names of their parameters while the database is already upgraded."""
-    pending, parked = await harness.start(), await harness.start_parked()
-    secret = mint_grant_secret()
-    at = {"namespace": harness.namespace, "execution_id": pending.ref.execution_id}
-    wanted = {"incarnation": None, "grant_hash": grant_hash(secret), "owner": "me", "ttl_ms": 60_000}
-    connection = await asyncpg.connect(database.application)
-
-    async def call(function, **parameters):
-        given = ", ".join(f"p_{name} => ${number}" for number, name in enumerate(parameters, 1))
-        return await connection.fetchrow(f"SELECT * FROM event_store.{function}({given})", *parameters.values())
-
-    claimed = await call("claim_v1", **at, **wanted, token=0)
-    grant = {**at, "incarnation": claimed["incarnation"], "token": claimed["token"], "grant_hash": grant_hash(secret)}
-    texts = ("id", "key", "workflow", "code_version", "queue", "input_digest", "batch_id", "digest")
-    child = {name: [name] for name in texts} | {"child_incarnation": [7], "delay_ms": [None], "timeout_ms": [None]}
-    child |= {"on_parent_close": ["cancel"], "scope": ["run"], "started": ["{}"], "described": ['{"a":1']}
-    started = await call(
-        "start_children_v1", **grant, **child, payload=['"b":2}'], room=9, open_max=9, traceparent=None
-    )
-    sender = dict(zip(("namespace", "id", "incarnation", "token", "hash"), grant.values(), strict=True))
-    message = {"chain": None, "message_id": "m", "name": "go", "key": None, "payload": "1", "waiting_max": 9}
-    sent = await call("send_v1", **parked.at, **message, **{f"sender_{name}": sender[name] for name in sender})
-    token = parked.credential.token
-    acquired = await call("acquire_if_parked_v1", **parked.at, **wanted, park_seq=parked.park_seq, token=token)
-    released = await call("release_v1", **grant, delay_ms=None)
-    free = await call("free_v1", namespace=[harness.namespace], execution_id=[pending.ref.execution_id])
-    await connection.close()
-
-    assert (started["first_seq"], tuple(sent), free["item"]) == (2, (1, False), 1)
-    assert (acquired["token"], released["token"]) == (token + 1, claimed["token"])
-    edge = (await pending.edges())["key"]
-    assert (edge.child.execution_id, edge.workflow, edge.input_digest) == (
-        "id",
-        "workflow@code_version",
-        "input_digest",
-    )

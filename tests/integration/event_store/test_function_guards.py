@@ -27,7 +27,7 @@ GUARDS = {
     " consumed_at_seq IS NULL": cases.an_append_of_outcomes_returns_them,
     "cardinality(copies) = cardinality(keys)": cases.an_append_of_outcomes_returns_them,
     "status = 'running'": early_inputs.a_parked_execution_takes_no_early_input,
-    "coalesce(rules, replay) >= 11": early_inputs.a_log_with_older_rules_takes_no_early_input,
+    "coalesce(rules, replay) >= 3": early_inputs.a_log_with_older_rules_takes_no_early_input,
     "message_id = early.message_id": early_inputs.an_input_that_has_not_come_is_refused,
     "status <> 'open'": early_inputs.an_input_that_has_not_come_is_refused,
     "m.consumed_at_seq IS NULL": early_inputs.a_withdrawn_message_is_refused,

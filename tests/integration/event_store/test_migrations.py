@@ -95,8 +95,8 @@ async def test_migrating_twice_changes_nothing(database: EventStoreDatabase) -> 
 
 async def test_migrate_enables_features_only_in_an_empty_database(database: EventStoreDatabase) -> None:
     """An older node would destroy the data of a new feature, so an upgrade enables none."""
-    read = "SELECT event_store.gates_on(features, kept_off) FROM event_store.store"
-    off = "UPDATE event_store.store SET features = '{}', kept_off = '{unawaited-steps}'"
+    read = "SELECT features FROM event_store.store"
+    off = "UPDATE event_store.store SET features = '{}'"
     assert sorted(await fetch(database.owner, read)) == list(FEATURES)
     await fetch(database.owner, off)
 
@@ -239,7 +239,7 @@ async def test_every_sql_function_checks_the_isolation_level() -> None:
     texts = {entry.name: entry.read_text("utf-8") for entry in folder.iterdir()}
     protocols = {name for name, text in texts.items() if "SECURITY DEFINER" in text}
 
-    assert len(protocols) == 29
+    assert len(protocols) == 25
     assert [name for name in protocols if "PERFORM check_isolation();" not in texts[name]] == []
     assert [name for name in protocols if "SET search_path = event_store, pg_temp" not in texts[name]] == []
     assert [name for name, text in texts.items() if "now()" in text.replace("never now()", "")] == []

@@ -1,7 +1,7 @@
 """A forced race for each check of optimistic decisions (ADR 28), and a mutant that loses the race without its check."""
 
 import asyncio
-from contextlib import AsyncExitStack, asynccontextmanager, nullcontext
+from contextlib import asynccontextmanager, nullcontext
 from copy import copy
 from dataclasses import replace
 from fractions import Fraction
@@ -14,9 +14,7 @@ import pytest_asyncio
 from loom.errors import Busy, Stale
 from loom.kernel import calls as c
 from loom.kernel.model.budget_waits import HINT_KIND, Demand
-from loom.kernel.model.gates import NEWEST_RULES
 from loom.kernel.model.records import NewMeta
-from loom.kernel.model.replay_rules import REPLAY
 from loom_conformance.harness import Harness, event, mint_budget
 from loom_conformance.waits import message
 from loom_event_store.postgres import writes
@@ -157,19 +155,6 @@ async def the_epoch_changes_during_the_wait(stage):
     owner = await stage.start_owned()
 
     assert isinstance(await stage.overtake(owner.set_meta(1), stage.lock(owner), stage.hook.raise_epoch()), Stale)
-
-
-@race(gates_not_read_again=(decisions, "_decide_all", "used=[EPOCH_AND_GATES]", "used=[]"))
-async def a_gate_closes_during_the_wait(stage):
-    """Workers of the previous release wouldn't get the child that a rollback has just missed."""
-    owner = await stage.start_owned()
-    await owner.declare()
-
-    async with AsyncExitStack() as stack:
-        closing = stack.enter_async_context(stage.gate_off(NEWEST_RULES))
-        child = await stage.overtake(owner.start_child("kid"), stage.lock(owner), closing)
-
-    assert (await child.head()).replay_rules == REPLAY - 1
 
 
 @race(

@@ -352,6 +352,7 @@ async def test_an_archive_of_format_1_is_read_page_by_page(shell, catalogue, tmp
     monkeypatch.setattr(reading, "PAGE_BYTES", 500)
     folder = shutil.copytree(ROOT / "tests/compatibility/ce5583b/stores/archive", tmp_path / "archive")
     (text,) = [file.read_text() for file in folder.rglob("*.manifest.json")]
+    text = text.replace('"ending":', '"final_status":')  # as migration 5 does
     row = {**json.loads(text), "manifest": RawJson(text), "batch": "old"}
     await catalogue.archives.begin_batch("old", 0)
     await catalogue.archives._tables.write(("write_archive", row))

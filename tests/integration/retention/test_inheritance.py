@@ -80,17 +80,6 @@ async def test_a_stored_policy_keeps_its_values(ask, tables):
     assert table["namespaces"] == {"shop": TypeAdapter(dict).validate_json(keep)}
 
 
-async def test_an_older_release_reads_the_inherited_times(ask, tables):
-    """During an upgrade it may still sweep. It reads the row as this test does."""
-    await ask("PUT", "/v1/policies/shop", {"keep": {"completed": "7d"}}, failed=YEARS_MS)
-
-    (row,) = await tables.read("read_policies")
-
-    assert TypeAdapter(RetentionPolicy).validate_json(row["keep"]) == RetentionPolicy(
-        completed=7 * DAY_MS, failed=YEARS_MS
-    )
-
-
 async def test_generated_clients_get_the_defaults_of_the_service(ask):
     """Some fill in a schema's defaults for what their caller leaves out."""
     schemas = (await ask("GET", "/openapi.json", failed=YEARS_MS))["components"]["schemas"]

@@ -3,7 +3,7 @@
 import asyncpg
 import pytest
 
-from loom.kernel.model.gates import FEATURES
+from loom.kernel.model.gates import FEATURES, SETTLED
 from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.database import migrations
 from loom_servicekit.database.migrations import APPLICATION, MigrationFault, migrate, migrations_of
@@ -47,9 +47,7 @@ async def read_features(url):
     """Return the gates that are on."""
     connection = await asyncpg.connect(url)
     try:
-        return sorted(
-            await connection.fetchval("SELECT event_store.gates_on(features, kept_off) FROM event_store.store")
-        )
+        return sorted(await connection.fetchval("SELECT features FROM event_store.store"))
     finally:
         await connection.close()
 
@@ -67,7 +65,7 @@ async def test_an_interrupted_first_migration_ends_with_all_gates_on(postgres, n
 
 
 @pytest.mark.exhaustive
-async def test_an_interrupted_upgrade_leaves_services_unready_and_gates_off(postgres):
+async def test_an_interrupted_upgrade_leaves_services_unready_and_the_new_gate_off(postgres):
     """With the old functions, calls of the new services would fail or follow old rules."""
     async with restored_database(postgres, POSTGRES / "event_store.9-timers.1-retention.1.sql.xz") as name:
         url = postgres.database_url(name)
@@ -78,7 +76,7 @@ async def test_an_interrupted_upgrade_leaves_services_unready_and_gates_off(post
 
         await migrate(url, SCHEMAS)
         assert await why_unready(url, SCHEMAS[0]) is None
-        assert await read_features(url) == []
+        assert await read_features(url) == sorted(SETTLED)
 
 
 async def test_a_first_migration_that_an_earlier_release_left_unfinished_gets_all_gates(postgres, name):

@@ -302,9 +302,7 @@ async def _dismiss_debts(harness: Harness) -> c.DismissDebts:
 @makes(c.SetPause)
 async def _set_pause(harness: Harness) -> c.SetPause:
     reason = "the carrier is down"
-    return c.SetPause(
-        namespace=harness.namespace, scope="step", name="ship", reason=reason, duration_ms=7_200_000, force=True
-    )
+    return c.SetPause(namespace=harness.namespace, scope="step", name="ship", reason=reason, duration_ms=7_200_000)
 
 
 @makes(c.LiftPause)

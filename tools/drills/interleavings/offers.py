@@ -481,9 +481,9 @@ def dismiss_debts(scenario: Scenario) -> Iterator[Any]:
 @_offer
 def set_pause(scenario: Scenario) -> Iterator[Any]:
     for duration_ms in (None, 60_000):
-        yield c.SetPause(namespace=scenario.namespace, scope="step", name="ship", duration_ms=duration_ms, force=True)
+        yield c.SetPause(namespace=scenario.namespace, scope="step", name="ship", duration_ms=duration_ms)
     for driver in _everybody(scenario):
-        yield c.SetPause(namespace=scenario.namespace, scope="execution", name=driver.ref.execution_id, force=True)
+        yield c.SetPause(namespace=scenario.namespace, scope="execution", name=driver.ref.execution_id)
 
 
 @_offer

@@ -52,7 +52,7 @@ class _Stop:
             self._await("the release's heartbeats", lambda: httpx.get(f"{url}/v1/features").json()["fleet"])
 
             migration = self._run("migrate", "--embedded", "--database", self._database)
-            self._expect("a migration beside the old services is refused", migration, 8, "nothing was changed")
+            self._expect("a migration beside the old services is refused", migration, 9, "nothing was changed")
             worker = self._run("run", PROGRAM, "--url", url)
             self._expect("a new worker refuses the old server", worker, 1, "the server is too old")
 

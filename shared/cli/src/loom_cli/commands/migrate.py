@@ -132,7 +132,8 @@ The command has exit codes of its own:
 
 - 1: the owner lacks a right, a table lacks a key, or a statement failed and its migration was rolled back
 - 7: the database can't be reached, or refuses the connection
-- 8: another migration is still running, a table was locked for too long, or a release before the previous one runs
+- 8: another migration is still running, or a table was locked for too long
+- 9: a service from before the previous release is still running
 - 10: an applied migration differs from the one in this version
 - 11: the database was migrated by a newer version of Loom
 """
