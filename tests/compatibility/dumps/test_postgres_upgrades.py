@@ -9,6 +9,7 @@ import pytest
 
 from loom.ids import Namespace
 from loom.kernel import calls as c
+from loom.kernel.model.gates import SETTLED
 from loom_embedded.schemas import SCHEMAS
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_servicekit.database.migrations import APPLICATION, FileChanged, migrate, migrations_of
@@ -51,9 +52,9 @@ async def test_dump_has_rows_in_every_table(postgres: Postgres, name: str, dump:
 
 
 async def test_old_database_is_upgraded_and_keeps_its_rows(postgres: Postgres, name: str) -> None:
-    """Every migration is recorded once. Feature gates and events stay as they were."""
+    """Every migration is recorded once, and events stay as they were. Only the gates of earlier releases go on."""
     url = postgres.database_url(name)
-    await postgres.execute("UPDATE event_store.store SET features = '{}'", name)
+    await postgres.execute("UPDATE event_store.store SET features = array_remove(features, 'replay-13')", name)
     counted = "SELECT head, count(*) FROM event_store.events GROUP BY head ORDER BY head"
     before = await fetch(url, counted)
 
@@ -63,7 +64,8 @@ async def test_old_database_is_upgraded_and_keeps_its_rows(postgres: Postgres, n
     known = sorted((schema.name, migration.number, 1) for schema in SCHEMAS for migration in migrations_of(schema))
     assert recorded == known
     assert await fetch(url, counted) == before
-    assert await fetch(url, "SELECT features FROM event_store.store") == [([],)]
+    [(features,)] = await fetch(url, "SELECT features FROM event_store.store")
+    assert set(features) == set(SETTLED)
     store = await PostgresEventStore.open(postgres.database_url(name, APPLICATION), size=1)
     listed = await store.ask(c.ListExecutions(namespace=Namespace("conformance"), limit=500))
     await store.close()

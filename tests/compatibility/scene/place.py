@@ -102,7 +102,13 @@ class Place:
             self.ask("POST", "/v1/sweeps", {"dry_run": False})
             return self.ask("GET", self.path_of(id))["status"] == "deleted"
 
+        def is_reported() -> bool:
+            swept = [item["execution"] for report in self.ask("GET", "/v1/sweeps")["items"] for item in report["items"]]
+            return any((each["namespace"], each["execution_id"]) == (self.namespace, id) for each in swept)
+
         wait_for(f"a sweep to delete {id}", sweep)
+        # The shifted clock can end the transaction that writes the report. The scene must then be staged again.
+        wait_for(f"the report of the sweep that has deleted {id}", is_reported)
 
     def client(self, codec: loom.Codec | None = None) -> loom.Client:
         """Return a client of the Loom that this process imports."""

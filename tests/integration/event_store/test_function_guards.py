@@ -15,7 +15,6 @@ from tests.fixtures.event_stores import migrated_database
 FUNCTIONS = files("loom_event_store.postgres") / "functions"
 FILES = ("take_outcomes_v1.sql", "with_local_children_v1.sql", "with_early_inputs_v1.sql", "with_metas_v1.sql")
 SOURCE = "".join((FUNCTIONS / name).read_text() for name in FILES)
-NO_HOOK = object()  # lets a case switch a gate
 GUARDS = {
     "h.queue = own_queue": cases.only_plain_children_are_claimed,
     "h.replay <= given.replay": cases.only_plain_children_are_claimed,
@@ -60,7 +59,8 @@ async def test_each_guard_is_needed(postgres, case, guard, wrong):
 
     async with migrated_database(postgres) as database:
         owner, store = await asyncpg.connect(database.owner), await PostgresEventStore.open(database.application)
-        subject = Subject(name="postgres", store=store, read_hints=read_hints, hook=NO_HOOK)
+        hook = await PostgresEventStore.open(database.owner)
+        subject = Subject(name="postgres", store=store, read_hints=read_hints, hook=hook)
         await case(Harness(subject, "whole"))
 
         await owner.execute(SOURCE.replace(guard, wrong))
@@ -68,4 +68,5 @@ async def test_each_guard_is_needed(postgres, case, guard, wrong):
         with pytest.raises(Broken):
             await case(Harness(subject, "broken"))
         await store.close()
+        await hook.close()
         await owner.close()

@@ -167,7 +167,7 @@ async def test_migrate_reports_an_unreachable_server() -> None:
         await migrate("postgresql://postgres@127.0.0.1:1/none", [SCHEMA])
 
     codes = [fault.exit_code for fault in migrations.MigrationFault.__subclasses__()]
-    assert len(set(codes)) == len(codes) == 5
+    assert len(set(codes)) == len(codes) == 6
 
 
 @pytest.mark.exhaustive(every=17)
