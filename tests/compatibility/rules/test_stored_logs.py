@@ -12,7 +12,8 @@ from pydantic import TypeAdapter
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, InboxMessage
 from loom.kernel.model.parks import Edge
-from loom.kernel.model.replay_rules import REPLAY, ReplayRules, rules_of
+from loom.kernel.model.replay_flags import ReplayRules, rules_of
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.store.change import WriteEdge, WriteEvents, WriteHead, WriteMessage
 from loom.testing import Loom, run_virtually
 from tests.compatibility.rules.files import LOGS, read_log

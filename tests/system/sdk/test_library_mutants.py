@@ -22,8 +22,8 @@ MUTANTS = {
     "NaT is a date": (libraries._unwrap_pandas, "value is pandas.NaT", "False", t.test_a_missing_time_is_none),
     "old digests change": (
         libraries.unwrap,
-        "read_current_rules().converts_libraries",
-        "True",
+        '"library_conversions"',
+        '"other"',
         t.test_older_logs_keep_the_digest_of_a_missing_time,
     ),
     "repeats vanish": (libraries.why_more_than_dict, "> 1", "> 2", warns(t.QueryParams(t.TWICE), {"item": "2"})),

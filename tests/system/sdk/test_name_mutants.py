@@ -78,7 +78,12 @@ MUTANTS = {
         "except ()",
         renumbers("await decline()"),
     ),
-    "old logs change": (converter.choose_converter, "rules.follows_names", "True", renumbers("given", is_old_log=True)),
+    "old logs change": (
+        converter.Converter._read_names,
+        "self.follows_names",
+        "True",
+        renumbers("given", is_old_log=True),
+    ),
     "routed steps are positional": (
         routed_calls.unpack_arguments,
         'call.get("parameters")',

@@ -13,8 +13,8 @@ from loom.errors import ExecutionFailed, NotFound
 from loom.testing.local_store import Deadlock
 from loom.worker.commands import fingerprints
 from loom.worker.commands.snapshots import Snapshot
+from loom.worker.earlier import instances
 from loom.worker.replay import defaults
-from loom.worker.replay import instance as replay
 from tests.fixtures.sdk.values import Reversed
 from tests.unit.sdk.client.values import test_values_arrive as a
 from tests.unit.sdk.client.values import test_values_replay as r
@@ -129,9 +129,9 @@ MUTANTS = {
     "defaults aren't recorded": (defaults.Defaults, "take_new", lambda self: None, partial(keep_first_default, False)),
     "defaults aren't read first": (defaults, "may_contain", lambda event: False, partial(keep_first_default, True)),
     "old logs get new conversions": (
-        replay,
-        "choose_converter",
-        lambda rules, has_codec: converter.Converter(has_codec=has_codec),
+        instances,
+        "UntypedConverter",
+        instances.EarlierConverter,
         r.test_earlier_rules_keep_their_conversions,
     ),
     "look-alikes aren't escaped": (

@@ -3,7 +3,6 @@
 
 import asyncio
 from collections.abc import Callable
-from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -18,6 +17,7 @@ from loom.worker import runner
 from loom.worker import steps as step_module
 from loom.worker.attempts.attempts import Attempts
 from loom.worker.commands import bugs, commands, fingerprints
+from loom.worker.earlier.log import EarlierLog
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.event_loop import groups
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer
@@ -79,16 +79,19 @@ def apply_foreign_events_late(patch: pytest.MonkeyPatch) -> None:
         await log.catch_up(first_seq - 1)
         log.last_seq = first_seq + len(events) - 1
 
-    patch.setattr(OwnedLog, "_apply_written", give)
+    patch.setattr(EarlierLog, "_apply_written", give)
 
 
 def raise_cancel_where_it_was_requested(patch: pytest.MonkeyPatch) -> None:
     give = WorkflowInstance.apply
 
     def give_by_old_rules(body: WorkflowInstance, event: Any) -> None:
-        if asyncio._get_running_loop() is None:  # in the test's replay, not in the first run
-            body.rules = replace(body.rules, hears_cancels=False)
-        give(body, event)
+        is_replay = asyncio._get_running_loop() is None  # of the test, and not the first run
+        if is_replay and event.kind == "EXECUTION_CANCEL_REQUESTED":
+            body._request_cancel(event.seq, event.recorded_at)
+            body.run()
+        elif not (is_replay and event.kind == "CANCEL_HEARD"):
+            give(body, event)
 
     patch.setattr(WorkflowInstance, "apply", give_by_old_rules)
 
@@ -136,7 +139,7 @@ def record_failures_beside_a_bug(patch: pytest.MonkeyPatch) -> None:
 
 
 def fail_without_asking(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(loom.Retry, "blocks_after", lambda retry, *failure: False)
+    patch.setattr(loom.Retry, "_blocks_after", lambda retry, *failure: False)
 
 
 def promise_a_resume_that_cannot_help(patch: pytest.MonkeyPatch) -> None:

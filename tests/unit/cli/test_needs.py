@@ -351,7 +351,7 @@ MUTANTS = {
         (Unwindings, "cut", "not was_done", "False")
     ],
     test_messages_that_were_set_aside_are_listed_until_they_are_dismissed: [
-        (Waits, "_set_aside", "self._instance.rules.keeps_debts", "False")
+        (Waits, "_set_aside", "self._instance.debts.add_listed", "str")
     ],
     test_a_hook_gets_each_attempt_once_and_then_the_steps_own_exception: [
         (FailureHooks, "report", "self._find_raised(error)", "error")

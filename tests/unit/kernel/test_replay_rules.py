@@ -5,7 +5,8 @@ from dataclasses import asdict
 import pytest
 
 from loom.kernel.model.gates import FEATURES, replay_of
-from loom.kernel.model.replay_rules import REPLAY, rules_of
+from loom.kernel.model.replay_flags import rules_of
+from loom.kernel.model.replay_rules import REPLAY
 
 ADDED = {
     1: "",
@@ -14,7 +15,7 @@ ADDED = {
     4: "keeps_types",
     5: "",
     6: "",
-    7: "reads_base64 tolerates_data stops_children finishes_cleanups",
+    7: "reads_base64 tolerates_data digests_inputs stops_children finishes_cleanups",
     8: "keeps_debts ends_in_order binds_arguments",
     9: "lists_iterables follows_names converts_libraries numbers_agents renews_cleanups",
     10: "",

@@ -14,7 +14,7 @@ from loom.worker.commands.cancels import Cancels
 from loom.worker.commands.debts import Debts
 from loom.worker.commands.kept_payments import KeptPayments
 from loom.worker.event_loop import waiting
-from loom.worker.event_loop.tasks import WorkflowTask
+from loom.worker.event_loop.tasks import CancelCount
 from loom.worker.replay.children import settle_child
 from loom.worker.run import starter
 from loom.worker.run.step_ends import StepEnds
@@ -127,12 +127,12 @@ MUTANTS = {
     "timeout whose cancel still counts": Mutant(
         "customers_are_heard",
         Story((Order(items=3), Slow("ship", 45), Cancel(when="ship")), ("order offers", "ship child"), places=1),
-        partial(rewrite, WorkflowTask, "track_handler", "self.forgets_cancels and self.is_cleaning_up", "False"),
+        partial(rewrite, CancelCount, "begin_cleanup", "task.is_cleaning_up", "False"),
     ),
     "timeout that keeps a replaced cancel": Mutant(
         "customers_are_heard",
         Story((Order(),), ("order surveys",)),
-        partial(rewrite, waiting, "timeout", "has_cancel and task.forgets_cancels", "False"),
+        partial(rewrite, waiting, "timeout", "task.cancels.end_timeout(task)", "pass"),
     ),
     "cleanup that only a command begins": Mutant(
         "books_balance",
@@ -141,7 +141,7 @@ MUTANTS = {
             ("order child", "order hand", "order split", "order spreads"),
             places=2,
         ),
-        partial(rewrite, Cancels, "_plan", "self._commands.rules.marks_cleanup_tasks", "False"),
+        partial(rewrite, Cancels, "_plan", "marks_cleanup_tasks = True", "marks_cleanup_tasks = False"),
     ),
     "preview that hides a second pass": Mutant(
         "previews_are_exact",

@@ -17,7 +17,7 @@ from loom.client.approvals import OpenApproval
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
-from loom.kernel.model.replay_rules import ReplayRules, rules_of
+from loom.kernel.model.replay_flags import ReplayRules, rules_of
 from loom.kernel.model.routed_steps import read_route
 from loom.retention.erasures import Erasure
 from tools.drills.simulation.stories import Action, Send, Start

@@ -37,9 +37,10 @@ from loom.worker.approvals import Approvals
 from loom.worker.commands.cancels import Cancels
 from loom.worker.commands.debts import Debts
 from loom.worker.commands.tallies import Items
+from loom.worker.earlier import steps as earlier_steps
+from loom.worker.earlier.undos import UnloggedDebts
 from loom.worker.event_log import owned_log
 from loom.worker.event_log.key_samples import KeySamples
-from loom.worker.replay.old_undos import OldUndos
 from loom.worker.replay.unread_messages import UnreadMessages
 from loom.worker.run import steps
 from loom.worker.run.pause_list import PauseList
@@ -207,13 +208,13 @@ MUTANTS = {
         _change_result(Rows, "erasable", lambda heads: [head for head in heads if not head.parent_key]),
     ),
     "old rules without undos": Mutant(
-        "debts_are_paid_or_listed", 152, patch_function("take_next", always_false, OldUndos)
+        "debts_are_paid_or_listed", 152, patch_function("take_next", always_false, UnloggedDebts)
     ),
     "start that ignores the earlier rules": Mutant(
         "runs_keep_their_first_rules", 199, partial(rewrite_in_place, start.open_head, "tx.replay_rules", "8")
     ),
     "unawaited undo of an earlier run": Mutant(
-        "unawaited_steps_finish", 248, patch_function("is_always_awaited", always_false, steps)
+        "unawaited_steps_finish", 248, patch_function("_is_always_awaited", always_false, earlier_steps)
     ),
     "rollback that changes nothing": Mutant(
         "starts_get_the_chosen_version", 46, patch_decision(c.RollBack, _write_nothing)

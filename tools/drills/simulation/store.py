@@ -15,6 +15,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.events import Event, EventKind, NewEvent
 from loom.kernel.model.heads import LIVE, Head, InboxMessage, Status
 from loom.kernel.model.raw_json import RawJson, encode, split_members
+from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.change import Change, Write, WriteEvents, WriteHead, WriteHint, WriteMessage, WriteTombstones
 from loom.kernel.store.flow_control import QueueRef
@@ -124,7 +125,7 @@ class WatchedStore(MemoryEventStore):
         elif write.head.rerun_of:
             return write  # a rerun inherits the mark
         else:
-            skips = not self.awaits_all
+            skips = not self.awaits_all and write.head.replay_rules < REPLAY
         return replace(write, head=replace(write.head, skips_unawaited=True)) if skips else write
 
     def _note_rerun(self, new: Run) -> None:

@@ -10,6 +10,9 @@ from typing import Any, ClassVar
 
 import loom
 from loom.errors import RetryAfter
+from loom.kernel.model.replay_flags import rules_of
+from loom.kernel.model.replay_rules import REPLAY
+from loom.worker.earlier.context import EarlierContext
 from loom.worker.registry import Workflow
 from tools.drills.simulation import programs as p
 from tools.drills.simulation.budgets import RESERVED, USED, declare_budgets
@@ -134,7 +137,7 @@ class _Interpreter:
     def __init__(self, shop: Shop, ctx: loom.Context, deploys: int) -> None:
         self._shop = shop
         self._ctx = ctx
-        self._rules = ctx._commands.rules
+        self._rules = ctx._rules if isinstance(ctx, EarlierContext) else rules_of(REPLAY)
         self._deploys = deploys
         self._began = ctx.now()
         self._own_diary = Diary()

@@ -26,6 +26,7 @@ from loom.kernel.reruns.debts import list_settled
 from loom.kernel.reruns.entries import SLEEP, Entry, read_entries
 from loom.kernel.reruns.undos import list_undone
 from loom.worker.commands.commands import AwaitChild, AwaitGroup, AwaitMessage, ChildRequest, Command, Sleep
+from loom.worker.earlier.instances import make_instance
 from loom.worker.event_loop.callbacks import in_callback
 from loom.worker.registry import Workflow, register
 from loom.worker.replay import defaults
@@ -60,7 +61,7 @@ class DryReplay:
         """Return the events behind the cut to keep, for the client. Raises Invalid if earlier ones don't fit."""
         workflow = self._locate(head)
         assert workflow is not None, "the client has asked for its version"
-        instance = WorkflowInstance(workflow, head)
+        instance = make_instance(workflow, head)
         instance.loop.is_replaying = True
         try:
             return await _Search(instance, read_entries(events), planned, values).run(head, anew)

@@ -94,28 +94,30 @@ def test_the_rerun_asks_about_a_doubt_that_was_dismissed_meanwhile(answer, charg
     assert play_rerun(pays_later, then, before and {before: ["charge"]}) == End("completed", ["charge a"] * charges)
 
 
-def hand_over(debt, copied=(), cached=()):
+def hand_over(debt, copied=()):
     """Return the changes for a new run whose copied log has the changes `copied`."""
     event = SimpleNamespace(kind="EXECUTION_DEBTS_CHANGED", payload=encode({"debts": list(copied)}))
     selection = SimpleNamespace(copied=[SimpleNamespace(event=event, form={})], list_kind=lambda _: [])
-    return debts.Handover(book={debt["step"]: debt}, selection=selection, cached=cached).list_for_new(7)
+    return debts.Handover(book={debt["step"]: debt}, selection=selection).list_for_new(7)
 
 
-def test_only_a_step_without_a_known_outcome_is_given_up():
+def test_a_debt_is_given_up_unless_loom_can_look_its_outcome_up():
     doubt = {"step": "k", "key": "k", "was": None, "state": "begun", "since": "1"}
     given_up = doubt | {"given_up": "7"}
 
     assert hand_over(doubt) == [given_up]
-    for known in (doubt | {"state": "owed"}, doubt | {"since": None}):
-        assert hand_over(known) == [known]
-    assert hand_over(doubt, [given_up], cached={"k"}) == [doubt | {"was": "begun", "was_given_up": "7"}]
+    payment = doubt | {"state": "owed", "since": None}
+    assert hand_over(payment) == [payment | {"given_up": "7"}]
+    of_child = doubt | {"since": None}
+    assert hand_over(of_child) == [of_child]
+    assert hand_over(of_child, [given_up]) == [of_child | {"was": "begun", "was_given_up": "7"}]
 
 
 def ask_again():
     test_the_rerun_asks_about_a_doubt_that_was_dismissed_meanwhile("keep", 1, "keep")
 
 
-known_outcomes = test_only_a_step_without_a_known_outcome_is_given_up
+known_outcomes = test_a_debt_is_given_up_unless_loom_can_look_its_outcome_up
 
 
 @pytest.mark.parametrize(
@@ -125,7 +127,6 @@ known_outcomes = test_only_a_step_without_a_known_outcome_is_given_up
         ((Matcher, "apply_dismissals", "forget(name_in(id))", "has(id)"), ask_again),
         ((debts.Handover, "_needs_operator", "== S.OWED", "is None"), known_outcomes),
         ((debts.Handover, "_needs_operator", 'debt.get("since")', "True"), known_outcomes),
-        ((debts.Handover, "_needs_operator", "self.cached", "()"), known_outcomes),
         ((debts.Handover, "list_for_new", "_changes_listing(change)", "False"), known_outcomes),
     ],
 )

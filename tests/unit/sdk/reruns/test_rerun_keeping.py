@@ -15,8 +15,8 @@ from loom.testing.virtual_time import Deadlock
 from loom.worker.commands.commands import Command
 from loom.worker.replay import instance
 from loom.worker.replay.instance import WorkflowInstance
+from loom.worker.replay.reruns.earlier_outcomes import EarlierOutcomes
 from loom.worker.replay.reruns.matcher import Matcher
-from loom.worker.replay.reruns.old_outcomes import OldOutcomes
 from loom.worker.replay.result_cache import ResultCache
 from loom.worker.run.cache_hits import CacheHits
 from tests.fixtures.sdk.codecs import Compressed
@@ -775,7 +775,7 @@ def ask_about_books():
     test_step_behind_the_map_asks_despite_equal_arguments("repeat", 14, 2, "after")
 
 
-def use_up(cache, command, item, right=OldOutcomes.use):
+def use_up(cache, command, item, right=EarlierOutcomes.use):
     """Take an item out of the cache, whatever the command's arguments."""
     right(cache, replace(command, digest=item.digest), item)
     command.kept, command.key = item, item.key
@@ -798,7 +798,7 @@ MUTANTS = {
         test_call_with_other_arguments_never_gets_another_result,
     ),
     "uses up an outcome for other arguments": (
-        OldOutcomes,
+        EarlierOutcomes,
         "use",
         use_up,
         test_outcome_kept_for_other_arguments_stays_for_its_own,

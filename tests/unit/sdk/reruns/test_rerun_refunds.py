@@ -12,9 +12,9 @@ from loom.kernel.model.questions import locate_question
 from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.reruns import cuts, previews
 from loom.kernel.reruns import rules as reruns
+from loom.worker.replay.reruns.earlier_outcomes import EarlierOutcomes
 from loom.worker.replay.reruns.matcher import Matcher
 from loom.worker.replay.reruns.new_undos import NewUndos
-from loom.worker.replay.reruns.old_outcomes import OldOutcomes
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.sdk.bank import Bank, charge, deploy, do, pay, play, refund, sold_out
@@ -180,7 +180,7 @@ MUTANTS = {
         partial(test_a_kept_refund_only_stands_for_its_own_payment, REPLAY),
     ),
     "a refund counts for all undos": (
-        partial(rewrite, OldOutcomes, "use", " or command.is_undo", ""),
+        partial(rewrite, EarlierOutcomes, "use", " or command.is_undo", ""),
         test_a_kept_refund_with_other_arguments_stands_for_one_undo,
     ),
     "a name means all calls": (

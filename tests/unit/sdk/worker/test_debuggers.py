@@ -72,7 +72,7 @@ def test_a_quit_in_any_place_blocks_until_a_resume(place, quit, monkeypatch):
     ("function", "old", "place"),
     [
         (bugs.is_bug, "debuggers.mark_quit(error)", "saga"),
-        (tasks._Resumed.send, "debuggers.mark_quit(raised)", "gather"),
+        (tasks.Resumed.send, "debuggers.mark_quit(raised)", "gather"),
         (RunningAttempt._has_quit, "isinstance(error.__cause__, SystemExit)", "step"),
     ],
 )

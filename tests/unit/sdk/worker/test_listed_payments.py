@@ -201,8 +201,8 @@ MUTANTS = [
     (Items.are_apart, " in functions", "", test_the_payments_of_an_earlier_map_are_still_called_kept),
     (
         Cancels._check_shields,
-        "self._commands.rules.keeps_debts",
-        "False",
+        "self._debts.abandon(step, OVERTAKEN)",
+        "pass",
         partial(test_a_refund_that_overtakes_a_shielded_retry_is_listed, False),
     ),
 ]

@@ -21,7 +21,7 @@ from loom.kernel.model.store_limits import Limits
 from loom.worker import registry
 from loom.worker.commands import bugs
 from loom.worker.commands.commands import Sleep
-from loom.worker.commands.patches import Patches
+from loom.worker.earlier.context import Tolerance
 from loom.worker.run.exits import Exits
 from loom.worker.run.waits import Waits
 from loom.worker.schemas.workflows import describe_workflow
@@ -262,7 +262,7 @@ async def test_a_call_that_the_store_finds_malformed_blocks_until_the_code_catch
 
 
 def test_a_huge_factor_of_a_retry_reaches_the_cap():
-    assert loom.Retry(99, factor=1e10, cap=7, jitter=False).pause_ms(70, Random(0)) == 7000
+    assert loom.Retry(99, factor=1e10, cap=7, jitter=False)._pause_ms(70, Random(0)) == 7000
 
 
 @scene
@@ -308,7 +308,7 @@ async def test_an_older_log_is_corrected_unless_it_has_seen_the_error(env, turns
     env.memory.rows.replay_rules = 4
     await env.client.start(careful.options(id="w"))
     for turn in range(3):
-        as_before = patch_function("is_tolerant", lambda _: False, Patches)  # as the workers of 0.2.0 were
+        as_before = patch_function("is_on", lambda _: False, Tolerance)  # as the workers of 0.2.0 were
         with as_before() if turn < turns_before else nullcontext():
             await take_turn(env)
 
@@ -356,8 +356,8 @@ def older_log(turns_before, expected):
 
 
 MUTANTS = {
-    "every older log is corrected": (Patches, "is_tolerant", lambda self: True, older_log(1, "caught")),
-    "no older log is corrected": (Patches, "is_tolerant", lambda self: False, older_log(0, "slept")),
+    "every older log is corrected": (Tolerance, "is_on", lambda self: True, older_log(1, "caught")),
+    "no older log is corrected": (Tolerance, "is_on", lambda self: False, older_log(0, "slept")),
     "a step begins without time": (
         Waits,
         "is_over",

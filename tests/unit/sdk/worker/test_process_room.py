@@ -29,8 +29,10 @@ async def open_pool(most=2, memory=None, **options):
         await pool.close()
 
 
-def make_head(key="job", rules=9):
-    return SimpleNamespace(namespace="default", workflow_key=key, incarnation=next(incarnations), replay_rules=rules)
+def make_head(key="job", keeps_debts=True):
+    return SimpleNamespace(
+        namespace="default", workflow_key=key, incarnation=next(incarnations), keeps_debts=keeps_debts
+    )
 
 
 async def run_jobs(pool, seconds=0.001, *, rounds=20, together=2, **head):
@@ -51,7 +53,7 @@ async def run_jobs(pool, seconds=0.001, *, rounds=20, together=2, **head):
         ({"seconds": 0.1}, 6),
         ({"seconds": 0.3}, 2),
         ({"key": "workflow"}, 2),
-        ({"rules": 7}, 2),
+        ({"keeps_debts": False}, 2),
     ],
 )
 def test_only_short_jobs_that_could_be_handed_back_are_claimed_ahead(jobs, room):

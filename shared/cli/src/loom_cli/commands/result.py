@@ -23,7 +23,6 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.questions import locate_question, read_block_code
 from loom.kernel.model.raw_json import NULL, RawJson
-from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.rules.fence import require_not_deleted
 from loom.kernel.text.events import format_event, format_wait, why_blocked
 from loom.kernel.text.labels import add_labels, list_step_ids
@@ -142,8 +141,7 @@ def _print_end(output: Output, result: WaitResult, outcome: RawJson, traceback: 
             output.say(f"loom: {head.execution_id} completed, {failed}")
             output.hint(output.commands.format("show", head.execution_id), "lists the failed items")
             if not head.tally.is_dismissed:
-                is_gate_on = head.replay >= ReplayFor.CAUTIOUS_RERUNS
-                rerun = output.commands.format("rerun", head.execution_id, cautious=is_gate_on)
+                rerun = output.commands.format("rerun", head.execution_id, cautious=True)
                 output.hint(rerun, "previews a rerun of the failed items")
     elif result.last_event is not None:
         output.say(f"loom: {head.execution_id} {head.status}: {format_event(result.last_event)}")

@@ -144,7 +144,7 @@ class _Outcome:
 
 @dataclass(frozen=True, slots=True)
 class _Operation(BoundDurableOperation[Any, Any, Any]):
-    """An operation whose calls are steps. `isolated` changes the run only through its outcome (replay rules 4)."""
+    """An operation whose calls are steps. `isolated` changes the run only through its outcome."""
 
     direct: BoundDurableOperation[Any, Any, Any]
     as_step: Callable[[Any, str, Body], Awaitable[object]]
@@ -156,7 +156,7 @@ class _Operation(BoundDurableOperation[Any, Any, Any]):
 
     async def __call__(self, params: Any, *, config: object | None = None) -> Any:
         workflow, config = current_context(), partial(self.as_step, params)
-        if self.isolated is None or workflow is None or not workflow._commands.rules.keeps_types:
+        if self.isolated is None or workflow is None or not workflow._commands.converter.has_notes:
             return await self.direct(params, config=config)
         outcome = await self.isolated(params, config=config)
         getattr(params, _name_context(params)).usage.incr(outcome.usage)

@@ -11,7 +11,6 @@ from collections.abc import Iterator, Mapping
 from enum import Enum
 from typing import Any
 
-from loom.client.values.current_rules import read_current_rules
 from loom.client.values.members import StoredNames
 from loom.client.values.packing import Packer, SecretRefused
 from loom.client.values.parameters import MeaningChanged
@@ -19,6 +18,7 @@ from loom.client.values.plain import TOO_DEEP
 from loom.client.values.records import is_record_class
 from loom.client.values.unpacking import OPEN, Restorer
 from loom.errors import UnsupportedValue
+from loom.worker.context import current_context
 from loom.worker.event_loop.loop import WorkflowLoop
 
 
@@ -43,7 +43,9 @@ def unpack_result(record: Mapping[str, Any]) -> Any:
     """Return the value. Raises UnsupportedValue if one of its classes isn't loaded, or has changed its meaning."""
     classes = {name: _find_class(name) for name in record.get("classes", ())}
     note = record.get("note", {})
-    names = StoredNames(note.get("names", {}), is_secret=True) if read_current_rules().follows_names else None
+    workflow, names = current_context(), None
+    if workflow is None or workflow._commands.converter.follows_names:
+        names = StoredNames(note.get("names", {}), is_secret=True)
     try:
         return Restorer(classes, names).restore(record["value"], note, OPEN)
     except MeaningChanged as error:

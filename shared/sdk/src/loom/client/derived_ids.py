@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from loom.client.values.former import digest_value
+from loom.client.values.json_digests import digest_value
 from loom.kernel.store.validation import NEW_ID
 
 _NOT_IN_IDS = re.compile(r"[^A-Za-z0-9._-]+")

@@ -17,12 +17,12 @@ from loom.testing.virtual_time import leave_running_loop
 from loom.worker.commands.bugs import locate_bug
 from loom.worker.commands.commands import Command
 from loom.worker.commands.snapshots import Snapshot
+from loom.worker.earlier.instances import make_instance
 from loom.worker.mistakes.findings import warn
 from loom.worker.registry import Workflow, order_naturally, register
 from loom.worker.replay.calls import feed_events
 from loom.worker.replay.differences import Comparison, Difference
 from loom.worker.replay.frames import Frames
-from loom.worker.replay.instance import WorkflowInstance
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -76,7 +76,7 @@ def _follow(
         copies = Snapshot((), arguments, shared=None).kwargs  # the function may change its objects later
         calls.append(Call(name=name_in(command.id), arguments=dict(copies)))
 
-    instance = WorkflowInstance(workflow, head)
+    instance = make_instance(workflow, head)
     instance.watch_for_mistakes()
     comparison = Comparison(instance, Frames(instance), head, None, on_call=track_call)
     stopped_by: BaseException | None = None

@@ -20,6 +20,7 @@ from loom.testing.virtual_time import leave_running_loop
 from loom.text_files import decode_text
 from loom.wire.codec import decode_answer
 from loom.worker.commands.bugs import locate_bug
+from loom.worker.earlier.instances import make_instance
 from loom.worker.registry import Workflow, register
 from loom.worker.replay.calls import feed_events
 from loom.worker.replay.instance import WorkflowInstance
@@ -67,7 +68,7 @@ def replay_events(
 
     If the function has raised an exception, that is the cause of a NonDeterminism. `is_silent`: drop its log records.
     """
-    instance = WorkflowInstance(workflow, head)
+    instance = make_instance(workflow, head)
     instance.loop.is_replaying = is_silent
     if workflow.strict or not is_silent:
         instance.watch_for_mistakes()

@@ -134,19 +134,6 @@ class Workflow(WorkflowRef[P, R]):
                 args, kwargs = (), {**dict(zip(names, args, strict=True)), **kwargs}
         return super().arrange_input(args, kwargs)
 
-    def _shift_input(self, args: Sequence[Any], kwargs: dict[str, Any]) -> dict[str, Any] | None:
-        """Return the wrong arguments that workers without `binds_arguments` gave to a child, or None if they didn't."""
-        signature = read_signature(self.function)
-        bound, parameters = signature.bind(None, *args, **kwargs), list(signature.parameters.values())
-        names = [each.name for each in parameters if each.kind is each.POSITIONAL_OR_KEYWORD][1:]
-        if (
-            parameters[0].kind is parameters[0].POSITIONAL_ONLY
-            and bound.kwargs
-            and 0 < len(bound.args[1:]) <= len(names)
-        ):
-            return {**dict(zip(names, bound.args[1:], strict=False)), **bound.kwargs}
-        return None
-
     def __call__(self, ctx: Any = _MISSING, /, *args: P.args, **kwargs: P.kwargs) -> Awaitable[R]:
         advice = (
             f"the workflow {self.name} was called like a function: write `await client.start({self.name}, ...)`, "

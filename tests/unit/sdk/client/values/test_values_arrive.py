@@ -48,11 +48,11 @@ from pydantic.alias_generators import to_camel
 from typing_extensions import TypeAliasType
 
 import loom
-from loom.client.values import former
 from loom.client.values.converter import Converter
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import RawJson
 from loom.testing import Loom, run_virtually
+from loom.worker.earlier import untyped_values
 from tests.fixtures.sdk.values import WAYS, Reversed, dissect, read_end, run, travel
 
 T = TypeVar("T")
@@ -454,7 +454,7 @@ def test_a_value_of_the_declared_type_arrives_unchanged(value, annotation):
 def test_values_keep_the_json_of_earlier_releases(value):
     """Their workers and clients read it, and so do programs in other languages."""
     try:
-        before = former.encode_value(value)
+        before = untyped_values.encode_value(value)
     except (TypeError, ValueError):
         before = None
 

@@ -8,8 +8,8 @@ from typing import Any
 
 import pytest
 
-from loom.client.values import former
 from loom.client.values.converter import Converter
+from loom.worker.earlier import untyped_values
 from tests.fixtures.sdk.kinds import Kinds
 from tests.fixtures.sdk.values import dissect
 
@@ -40,7 +40,7 @@ def test_generated_values_arrive_with_their_type_and_data(batch):
 def read_former_json(value, annotation):
     """Return the JSON of earlier releases if the value arrived whole with it, otherwise None."""
     try:
-        text = former.encode_value(value)
-        return text if dissect(former.decode_value(text.parse(), annotation)) == dissect(value) else None
+        text = untyped_values.encode_value(value)
+        return text if dissect(untyped_values.decode_value(text.parse(), annotation)) == dissect(value) else None
     except (TypeError, ValueError, UserWarning):
         return None

@@ -164,11 +164,11 @@ async def test_the_workflow_gets_the_message_of_an_unlisted_error_unchanged(env)
 
 
 def test_a_cancel_of_an_attempt_is_no_unlisted_error():
-    assert not POLICY.is_over(1, asyncio.CancelledError())
+    assert not POLICY._is_over(1, asyncio.CancelledError())
 
 
 def test_an_unlisted_error_blocks_if_the_policy_says_so():
-    assert loom.Retry(retryable=[ConnectionError], then="block").blocks_after(1, ValueError())
+    assert loom.Retry(retryable=[ConnectionError], then="block")._blocks_after(1, ValueError())
 
 
 def test_a_routed_call_without_the_option_has_the_members_of_earlier_releases():

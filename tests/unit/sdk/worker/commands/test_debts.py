@@ -348,7 +348,7 @@ MUTANTS = {
         partial(test_only_a_declared_error_leaves_no_doubt, None, loom.Retry(non_retryable=(ConnectionError,)), {}),
     ),
     "a loser is interrupted": (
-        (Steps, "__init__", "not attempt.has_timed_out", "False"),
+        (WorkflowInstance, "spares_payment", "not has_timed_out", "False"),
         partial(test_a_running_payment_finishes_beside_a_cleanup_and_is_refunded, "finally"),
     ),
     "each result is received": (

@@ -421,7 +421,7 @@ MUTANTS = {
         partial(test_a_task_that_is_awaited_after_all_is_not_listed, "ctx.wait", HOUR),
     ),
     "a due debt stays given up": (
-        (Debts, "_is_given_up", " or debt.is_due", ""),
+        (Debts, "_is_given_up", "debt.is_due or ", ""),
         test_a_given_up_payment_cannot_be_dismissed_once_its_undo_has_begun,
     ),
     "a question is dropped": (

@@ -13,7 +13,7 @@ from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
 from loom.worker.commands.cancels import Cancels
 from loom.worker.event_loop import waiting
-from loom.worker.event_loop.tasks import WorkflowTask
+from loom.worker.event_loop.tasks import CancelCount, WorkflowTask
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.mutants.rewriting import rewrite
 
@@ -296,11 +296,11 @@ SHIPS = test_a_cancel_stops_the_children_that_follow_an_earlier_cancel
 TIMES_OUT = test_an_outer_timeout_raises_its_own_error_after_an_earlier_cancel
 MUTANTS = {
     "every handler leaves a lasting mark": (
-        partial(rewrite, WorkflowTask, "track_handler", "self.forgets_cancels and self.is_cleaning_up", "False"),
+        partial(rewrite, CancelCount, "begin_cleanup", "task.is_cleaning_up", "False"),
         partial(SHIPS, "time_out_in_saga"),
     ),
     "a timeout keeps a replaced cancel": (
-        partial(rewrite, waiting, "timeout", "has_cancel and task.forgets_cancels", "False"),
+        partial(rewrite, waiting, "timeout", "task.cancels.end_timeout(task)", "pass"),
         partial(TIMES_OUT, "fail_in_finally"),
     ),
     "a cancel that was taken back stays ignored": (
@@ -308,7 +308,7 @@ MUTANTS = {
         partial(test_a_task_finishes_its_cleanup_after_an_earlier_cancel, "swallow_timeout_and_go_on"),
     ),
     "only a command begins a cleanup": (
-        partial(rewrite, Cancels, "_plan", "self._commands.rules.marks_cleanup_tasks", "False"),
+        partial(rewrite, Cancels, "_plan", "marks_cleanup_tasks = True", "marks_cleanup_tasks = False"),
         partial(test_each_task_finishes_a_cleanup_that_begins_with_tasks, "map"),
     ),
 }

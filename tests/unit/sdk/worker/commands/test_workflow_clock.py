@@ -13,6 +13,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom
 from loom.worker.commands.workflow_clock import WorkflowClock
+from loom.worker.earlier.context import EarlierState
 from loom.worker.workflow_state import WorkflowState
 from tests.fixtures.batches import virtual
 from tests.fixtures.mutants.rewriting import rewrite
@@ -267,7 +268,7 @@ LATE = partial(test_the_clock_includes_a_wait_for_a_worker, before="", wait=wait
 BID = test_a_bid_that_came_in_time_counts_after_an_outage
 OLD_RULES = partial(test_the_clock_includes_a_delay_under_the_new_rules, rules=10, lag=HOUR, codec=None)
 MUTANTS = (
-    (WorkflowState, "read_clock", "not self.rules.reads_late_time", "False", OLD_RULES),
+    (EarlierState, "read_clock", "return self.now", "return WorkflowState.read_clock(self)", OLD_RULES),
     (WorkflowState, "read_clock", "self._is_after_message", "False", BID),
     (WorkflowState, "read_clock", "self._copied and", "False and", partial(test_a_prompt_reading_stays, True)),
     (WorkflowClock, "read", "while self._recorded", "while False", LATE),

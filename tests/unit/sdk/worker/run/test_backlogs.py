@@ -14,6 +14,7 @@ import loom
 from loom.flow import Limit
 from loom.kernel import calls as c
 from loom.testing import Loom, run_virtually
+from loom.worker.earlier.runs import EarlierRun
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.replay.lost_owners import LostOwners
 from loom.worker.run.backlogs import Backlogs
@@ -555,7 +556,7 @@ MUTANTS = (
     (Backlogs, "_choose_surplus", "SURPLUS_STEPS_MIN", "0", partial(STAY, job=(flood, 4))),
     (Run, "_work", "steps.all_wait_for_places()", "True", partial(SHARE, arrival="together")),
     (Run, "can_leave", "self._waits.are_open", "False", partial(STAY, job=(hurried, 50))),
-    (Run, "can_leave", "instance.rules.keeps_debts", "True", WITHOUT_DEBTS),
+    (EarlierRun, "can_leave", "self.head.keeps_debts and super().can_leave()", "Run.can_leave(self)", WITHOUT_DEBTS),
     (Run, "_after_drain", "self._stopping.is_set()", "False", test_a_rolling_deploy_loses_no_owner),
     (Exits, "record_hand_back", "handed_back=True", "", partial(SHARE, arrival="together")),
     (LostOwners, "follow_hand_back", "event.fence !=", "None ==", test_owners_that_are_lost_after_a_hand_back_count),

@@ -16,6 +16,7 @@ import loom
 from loom.errors import StoreUnavailable
 from loom.kernel import calls as c
 from loom.stores.memory import MemoryEventStore
+from loom.worker.earlier.log import EarlierLog
 from loom.worker.event_log import early_inputs
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.replay.instance import WorkflowInstance
@@ -440,7 +441,13 @@ POISON = test_inputs_that_cost_their_owner_only_repeat_one_step
 THREAD = test_no_message_is_early_beside_a_thread_that_has_timed_out
 STILL_LOCAL = test_a_child_after_an_early_input_is_still_local
 MUTANTS = [
-    (OwnedLog, "allows_early_inputs", "not self._rules.hears_cancels", "False", NEVER("older rules")),
+    (
+        EarlierLog,
+        "allows_early_inputs",
+        "self._rules.hears_cancels and super().allows_early_inputs()",
+        "True",
+        NEVER("older rules"),
+    ),
     (OwnedLog, "allows_early_inputs", "not self._pickup.is_first_owner", "False", POISON),
     (OwnedLog, "allows_early_inputs", "self._instance.debts.is_used", "False", NEVER("undo")),
     (OwnedLog, "allows_early_inputs", "self.cancel_seq is not None", "False", NEVER("cleanup")),

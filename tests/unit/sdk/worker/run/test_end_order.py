@@ -12,7 +12,7 @@ import pytest
 import loom
 from loom.worker.attempts.attempts import Attempts
 from loom.worker.commands.cancels import Cancels
-from loom.worker.event_loop.tasks import _Resumed
+from loom.worker.event_loop.tasks import Resumed
 from loom.worker.replay.leftovers import Leftovers
 from loom.worker.run import step_states
 from loom.worker.run.cancelled_steps import CancelledSteps
@@ -322,7 +322,7 @@ MUTANTS = {
         partial(test_the_child_of_a_cleanup_outlasts_a_cancel, {}),
     ),
     "a late cancel drops steps": (
-        mutate(Steps, "fate_of", "was_cancelled if is_ordered", "was_cancelled if False"),
+        mutate(Steps, "fate_of", "self._instance.was_cancelled", "self._log.cancel_seq is not None"),
         partial(test_a_cancel_after_the_return_lets_the_steps_run, {}),
     ),
     "waits go on": (
@@ -330,7 +330,7 @@ MUTANTS = {
         test_a_wait_of_the_ended_function_takes_no_message_from_the_next_run,
     ),
     "errors are thrown": (
-        mutate(_Resumed, "throw", "self._is_of_awaited(error)", "False"),
+        mutate(Resumed, "throw", "self._is_of_awaited(error)", "False"),
         partial(test_a_helper_of_a_cleanup_may_catch_an_error, {}),
     ),
 }

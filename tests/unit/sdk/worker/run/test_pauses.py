@@ -855,8 +855,8 @@ MUTANTS = {
     ),
     "no reread": (
         pause_list.PauseList._keep,
-        "= self._reread_at if",
-        "= self._fresh_until if",
+        "else self._reread_at",
+        "else self._fresh_until",
         test_no_step_of_a_busy_worker_waits_for_the_list,
         {},
     ),

@@ -782,7 +782,7 @@ async def test_a_log_of_earlier_rules_gets_a_step_with_a_queue(env):
 
     assert await execution.result() == "A"
     head = await env.client.get("job")
-    assert (head.replay, head.replay_rules) == (7, 4)
+    assert head.replay_rules == 4
 
 
 async def do_nothing(*_, **__):

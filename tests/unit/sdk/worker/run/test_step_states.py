@@ -12,8 +12,9 @@ import loom
 from loom.kernel import calls as c
 from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
+from loom.worker.earlier.steps import UNORDERED_FATES
 from loom.worker.run.run import Run
-from loom.worker.run.step_states import FATES, OLD_FATES, Cause, Fate, StepState
+from loom.worker.run.step_states import FATES, Cause, Fate, StepState
 
 DRAIN_S = 30
 SOON_S, LATE_S = 15, 300  # until the step could finish: within the drain limit, and long after it
@@ -174,11 +175,11 @@ OLD_CELLS = [(*cell, True) for cell in product(StepState, Cause) if cell[1] is n
 @pytest.mark.parametrize(("state", "cause", "is_old"), CELLS + OLD_CELLS)
 def test_a_step_gets_the_fate_in_its_cell(state, cause, is_old):
     """The table says what a worker does. After a stop, the next owner finishes what the drain has left."""
-    fate = (OLD_FATES if is_old else FATES)[state, cause]
+    fate = (UNORDERED_FATES if is_old else FATES)[state, cause]
 
     outcomes = observe(state, cause, is_old=is_old)
 
-    if fate is Fate.AWAIT_CLEANUP:
+    if is_old and state is StepState.BUDGET and cause.is_failure:
         assert outcomes == OUTCOMES[Fate.DROP]
         assert observe(state, cause, is_cleanup=True, is_old=is_old) == OUTCOMES[Fate.AWAIT]
     elif cause is Cause.STOP and (fate is Fate.DRAIN or state is StepState.QUEUE):  # a child goes on meanwhile

@@ -3,12 +3,15 @@
 
 import asyncio
 from dataclasses import replace
+from functools import partial
 
 import pytest
 
 import loom
 from loom.kernel import calls as c
+from loom.kernel.model.replay_rules import REPLAY
 from loom.stores.memory import Rows
+from loom.worker.earlier import steps as earlier_steps
 from loom.worker.run.steps import Steps
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.mutants.rewriting import rewrite
@@ -23,7 +26,7 @@ def play_skipping(function, *others, **options):
         write_head(rows, replace(head, skips_unawaited=True))
 
     with patch_function("_write_head", write_marked, Rows)():
-        return play(function, *others, **options)
+        return play(function, *others, rules=12, **options)
 
 
 @loom.step
@@ -93,8 +96,9 @@ def test_in_such_a_run_a_strict_workflow_waits():
     assert play_skipping(order, strict).seconds >= HOUR / 2
 
 
-def test_a_new_run_waits_for_the_step():
-    assert play(locked).seconds >= HOUR / 2
+@pytest.mark.parametrize("rules", [12, REPLAY])
+def test_a_run_without_the_mark_waits_for_the_step(rules):
+    assert play(locked, rules=rules).seconds >= HOUR / 2
 
 
 async def list_needs(env):
@@ -144,22 +148,26 @@ def test_a_parked_wait_is_named_too(options):
     assert play(order, script=script, down={"mail": 15 * MINUTE}, **options) == End("completed", ["mail"])
 
 
+MUTANTS = {
+    "every step is awaited": (
+        patch_function("_is_always_awaited", lambda _: True, earlier_steps),
+        partial(test_in_such_a_run_an_endless_step_holds_up_no_run, locked),
+    ),
+    "no step is awaited": (
+        patch_function("_is_always_awaited", lambda _: False, earlier_steps),
+        partial(test_in_such_a_run_some_steps_are_awaited_all_the_same, "once"),
+    ),
+    "a return counts as a cancel": (
+        partial(rewrite, Steps, "sort_out", "instance.was_cancelled", "True"),
+        partial(test_in_such_a_run_an_endless_step_holds_up_no_run, locked),
+    ),
+}
+
+
 @pytest.mark.exhaustive(every=3)
-@pytest.mark.parametrize(
-    ("method", "old", "new", "test", "argument"),
-    [
-        ("fate_of", "self._awaits_all", "True", test_in_such_a_run_an_endless_step_holds_up_no_run, locked),
-        ("fate_of", "self._awaits_all", "False", lambda _: test_a_new_run_waits_for_the_step(), None),
-        (
-            "fate_of",
-            "is_always_awaited(step)",
-            "False",
-            test_in_such_a_run_some_steps_are_awaited_all_the_same,
-            "once",
-        ),
-        ("sort_out", "instance.was_cancelled", "True", test_in_such_a_run_an_endless_step_holds_up_no_run, locked),
-    ],
-)
-def test_each_guard_is_needed(method, old, new, test, argument):
-    with rewrite(Steps, method, old, new), pytest.raises(AssertionError):
-        test(argument)
+@pytest.mark.parametrize("name", MUTANTS)
+def test_each_guard_is_needed(name):
+    mutant, test = MUTANTS[name]
+
+    with mutant(), pytest.raises(AssertionError):
+        test()

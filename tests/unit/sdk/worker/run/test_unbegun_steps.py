@@ -285,7 +285,7 @@ MUTANTS = {
         test_a_shielded_task_pays_during_the_cleanup,
     ),
     "no wait is recorded": (
-        (Debts, "describe_start", "(waits or", "(False or"),
+        (Debts, "describe_start", "= waits or", "= False or"),
         test_the_start_already_has_a_wait_that_is_foreseen,
     ),
     "a late wait isn't recorded": (

@@ -16,8 +16,8 @@ from loom.kernel.reruns import cuts, rules
 from loom.reruns import DryReplay
 from loom.testing import Loom, explore, run_virtually
 from loom.worker.attempts.attempts import Attempts, RunningAttempt
-from loom.worker.replay.old_undos import OldUndos
-from loom.worker.run.steps import Steps
+from loom.worker.earlier.steps import EarlierSteps
+from loom.worker.earlier.undos import UnloggedDebts
 from loom.worker.step_options.undos import bind_undo
 from loom.worker.warm import Warm
 
@@ -540,28 +540,33 @@ MUTANTS = {
         lambda _: None,
         test_a_step_that_hangs_leaves_the_others_half_of_the_cancel_deadline,
     ),
-    "no attempt is lost": (OldUndos, "_give_up", lambda *_: None, test_a_step_whose_worker_died_is_finished_and_undone),
+    "no attempt is lost": (
+        UnloggedDebts,
+        "_give_up",
+        lambda *_: None,
+        test_a_step_whose_worker_died_is_finished_and_undone,
+    ),
     "each attempt is lost": (
-        OldUndos,
+        UnloggedDebts,
         "_give_up",
         lambda self, step: step in self._unended and self._unended.update({step: True}),
         lambda: test_a_cancel_gives_a_waiting_step_no_attempt({"rate": loom.Rate("cards", 1, per=HOUR)}),
     ),
     "no run is idle": (
-        Steps,
+        EarlierSteps,
         "_is_idle_with_undos",
         lambda _: False,
         lambda: test_a_step_whose_turn_came_during_an_outage_gets_no_attempt_either(None),
     ),
     "each run is idle": (
-        Steps,
+        EarlierSteps,
         "_is_idle_with_undos",
         lambda _: True,
         test_a_step_whose_worker_died_after_its_turn_is_finished_and_undone,
     ),
-    "the log fills up": (OldUndos, "events_needed", 0, test_a_log_keeps_room_for_its_undos),
+    "the log fills up": (UnloggedDebts, "count_needed_events", lambda _: 0, test_a_log_keeps_room_for_its_undos),
     "a fork undoes its original": (
-        OldUndos,
+        UnloggedDebts,
         "track_rerun",
         lambda *_, **__: None,
         test_a_fork_does_not_undo_a_step_that_it_keeps,

@@ -36,10 +36,11 @@ from pydantic_core import core_schema
 from typing_extensions import TypedDict
 
 import loom
-from loom.client.values.converter import Converter, choose_converter, encode_note
+from loom.client.values.converter import Converter, encode_note
 from loom.kernel.model.raw_json import RawJson
-from loom.kernel.model.replay_rules import rules_of
+from loom.kernel.model.replay_flags import rules_of
 from loom.kernel.store.argument_check import check_arguments
+from loom.worker.earlier.values import EarlierConverter
 from loom.worker.schemas import workflows as schemas
 
 
@@ -193,7 +194,7 @@ def test_bytes_arrive_in_the_form_in_which_results_show_them():
 
     assert receive(make_workflow(model(list[bytes])), {"count": [encoded, "a"]}).count == [b"\xff", b"a"]
     assert receive(make_workflow(bytes | dict[str, str]), encoded) == encoded
-    assert receive(make_workflow(bytes), encoded, choose_converter(rules_of(7), has_codec=False), typed) == b"\xff"
-    assert receive(make_workflow(bytes), encoded, choose_converter(rules_of(4), has_codec=False), typed) == b"typed"
+    assert receive(make_workflow(bytes), encoded, EarlierConverter(rules_of(7), has_codec=False), typed) == b"\xff"
+    assert receive(make_workflow(bytes), encoded, EarlierConverter(rules_of(4), has_codec=False), typed) == b"typed"
     with pytest.raises(ValueError, match="valid bytes"):
         receive(make_workflow(bytes), {"base64": "/w==!"})

@@ -125,8 +125,8 @@ def test_a_task_that_is_cancelled_before_it_begins_causes_no_warning(recwarn):
 
 BLOCKS, FAILS = partial(test_a_clean_exit_blocks_after_one_attempt, on_loop, 0), test_a_clean_exit_fails_if_bugs_do
 MUTANTS = (
-    (RunningAttempt.blocks, "self._has_exited(error)", "False", BLOCKS),
-    (RunningAttempt._overrules_policy, "self._has_exited(error)", "False", partial(FAILS, on_loop)),
+    (RunningAttempt.blocks, "is_clean_exit(error.__cause__)", "False", BLOCKS),
+    (RunningAttempt._overrules_policy, "is_clean_exit(error.__cause__)", "False", partial(FAILS, on_loop)),
     (is_clean_exit, "error.code in (None, 0)", "True", partial(test_an_exit_with_an_error_is_retried, on_loop)),
     (step_workflows._call_step, 'call.get("on_bug") != "fail"', "True", partial(FAILS, on_queue)),
 )

@@ -16,6 +16,7 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
 from loom.worker.commands.bugs import locate_bug
 from loom.worker.commands.commands import Emit, LoggedRequest
+from loom.worker.earlier.instances import make_instance
 from loom.worker.mistakes.findings import take_warnings
 from loom.worker.registry import Workflow
 from loom.worker.replay.calls import feed_events
@@ -86,7 +87,7 @@ class Verdict:
 
 def judge(workflow: Workflow[..., Any], job: ReplayJob) -> Verdict:
     """Replay the log as a worker would, and return the verdict."""
-    instance = WorkflowInstance(workflow, job.head, has_codec=job.has_codec)
+    instance = make_instance(workflow, job.head, has_codec=job.has_codec)
     instance.loop.is_replaying = True
     instance.watch_for_mistakes()
     frames = Frames(instance)

@@ -1,8 +1,8 @@
 """Python values on their way to the store and back. A value of the declared type arrives with the same type and data.
 
 A value travels as plain JSON, which any language can read (`plain.py`). What JSON can't say goes into a *note* beside
-it (`notes.py`): `packing.py` writes it, and `unpacking.py` reads it. `converter.py` is the interface to both, and
-`former.py` has the conversions of the replay rules before 4. `failures.py` converts exceptions.
+it (`notes.py`): `packing.py` writes it, and `unpacking.py` reads it. `converter.py` is the interface to both.
+`failures.py` converts exceptions.
 
 A note also has the sender's names, which `parameters.py` and `members.py` compare with today's source. `libraries.py`
 has the rules for the values of pandas, Django and others.

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import inspect
 import logging
 import sys
@@ -12,7 +13,6 @@ from functools import cached_property, lru_cache
 from typing import Any
 from uuid import UUID
 
-from loom.client.values.current_rules import read_current_rules
 from loom.client.values.records import cache_by_class, list_fields
 
 _LIST_ALL = ("getlist", "getall", "get_list")  # the methods of mappings that keep several values for a key
@@ -37,8 +37,10 @@ def _warn_of_files(name: str) -> None:
 
 def unwrap(value: Any) -> Any:
     """Return the standard value that a library's object stands for. Return other values unchanged."""
-    convert = _CONVERSIONS.get(str(type(value).__module__).partition(".")[0])
-    return value if convert is None or not read_current_rules().converts_libraries else convert(value)
+    # A workflow function's loop may bring its own table, because its log has the digests of what it converts.
+    conversions = getattr(asyncio._get_running_loop(), "library_conversions", _CONVERSIONS)
+    convert = conversions.get(str(type(value).__module__).partition(".")[0])
+    return value if convert is None else convert(value)
 
 
 def _unwrap_pandas(value: Any) -> Any:

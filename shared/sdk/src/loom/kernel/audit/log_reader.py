@@ -15,7 +15,6 @@ from loom.kernel.model.fold import Execution, fold
 from loom.kernel.model.heads import ENDED
 from loom.kernel.model.log_digests import digest_log
 from loom.kernel.model.pages import size_of_event
-from loom.kernel.model.parks import is_pause_delay
 from loom.kernel.model.replay_rules import ReplayFor
 from loom.kernel.store.digests import digest_of_text
 from loom.kernel.text.events import list_running_steps
@@ -104,8 +103,6 @@ def _read_needed_replay(event: Event) -> int:
         return ReplayFor.KEPT_OUTCOMES
     if event.kernel and event.kind == EventKind.EXECUTION_DEBOUNCED:
         return ReplayFor.DEBOUNCES
-    if event.kernel and event.kind == EventKind.EXECUTION_STEP_DELAYED:
-        return ReplayFor.PAUSES if is_pause_delay(event.payload) else ReplayFor.RATES
     if event.kernel and event.kind == EventKind.EXECUTION_RERUN and '"outdated":[' in event.payload:
         return ReplayFor.RENEWED_APPROVALS
     if event.kind == EventKind.EXECUTION_SUSPENDED and '"begun":[' in event.payload:  # a text would escape its quotes

@@ -23,7 +23,7 @@ from loom.kernel.model.budgets import Budget
 from loom.kernel.model.debts import DebtCounts
 from loom.kernel.model.parks import EdgeStatus, OperatorWait, Wait
 from loom.kernel.model.raw_json import RawJson
-from loom.kernel.model.replay_rules import rules_of
+from loom.kernel.model.replay_flags import rules_of
 from loom.kernel.model.routed_steps import read_route
 from loom.kernel.model.tallies import Tally
 

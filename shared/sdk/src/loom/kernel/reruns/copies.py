@@ -203,7 +203,7 @@ def read_key(head: Head, start: Entry) -> str:
 
 
 def list_keys(old: Head, starts: Iterable[Entry]) -> dict[str, Any]:
-    """Return the digest and the key of each of these steps, by its id. Older workers have no input digests."""
+    """Return the digest and the key of each of these steps, by its id. Early logs have no input digests."""
     has_input_digests = old.replay >= ReplayFor.KEPT_OUTCOMES
     keys = {}
     for entry in starts:

@@ -12,7 +12,7 @@ from loom.kernel.model import payloads as p
 from loom.kernel.model.events import TERMINAL_KINDS, request_in
 from loom.kernel.model.events import EventKind as K
 from loom.kernel.model.heads import Head, Status
-from loom.kernel.model.replay_rules import rules_of
+from loom.kernel.model.replay_flags import rules_of
 from loom.kernel.reruns.causes import locate_cause
 from loom.kernel.reruns.effects import Effect, Effects
 from loom.kernel.reruns.entries import NAMES_SHOWN, Entry

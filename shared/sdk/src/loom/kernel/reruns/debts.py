@@ -101,8 +101,6 @@ class Handover:
     `offered`: the keys that steps of the new run may take. `undone`: the steps that the operator says are reversed.
     `is_owner`: false for a fork that leaves the debts with its original. `chosen`: in an undo run, the steps to undo.
     `unbegun`: the steps that have had no effect, although the book has them as begun.
-    `cached`: the keys whose outcome is in the result cache. `lists_payments`: their debts are given up, too. An older
-    worker would use such an outcome although an operator has refunded and dismissed it meanwhile.
     """
 
     book: Book
@@ -112,8 +110,6 @@ class Handover:
     is_owner: bool = True
     chosen: Collection[str] | None = None
     unbegun: Collection[str] = ()
-    cached: Collection[str | None] = ()
-    lists_payments: bool = False
 
     def list_for_old(self, new_id: str) -> list[DebtChange]:
         """Return the changes that close the old run's debts."""
@@ -184,12 +180,8 @@ class Handover:
         if debt["state"] not in RUNNING:
             return False
         if debt["state"] == S.OWED or debt.get("error") == FINAL_STEPS:
-            return self.lists_payments
-        if not debt.get("since"):  # Loom can look up the outcome of a child or a transaction
-            return False
-        if debt["step"] in self.cached:
-            return self.lists_payments
-        return True
+            return True
+        return bool(debt.get("since"))  # without it, Loom can look up the outcome of a child or a transaction
 
     def _choose_for_copy(self, state: str, at_cut: str) -> str:
         if at_cut == S.BEGUN and state == S.VOID:

@@ -66,10 +66,10 @@ class Room:
         for progress, use in self._uses.items() if read_code(block) == BlockCode.MAP_TOO_LARGE else ():
             use.is_allowed |= _name(progress) in (block.at or block.reason)
 
-    def locate_overfull(self, left: int, *, is_new_only: bool) -> MapTooLarge | None:
-        """Return the error for a map that needs more than `left` events. `is_new_only`: skip maps that have begun."""
+    def locate_overfull(self, left: int) -> MapTooLarge | None:
+        """Return the error for a map that needs more than `left` events."""
         changed, self._changed = self._changed, {}
-        errors = (_judge(*each, left) for each in changed.items() if not is_new_only or _is_new(*each))
+        errors = (_judge(*each, left) for each in changed.items())
         return next(filter(None, errors), None)
 
 

@@ -18,8 +18,6 @@ from contextlib import contextmanager
 from loom.worker.event_loop.tasks import WorkflowTask
 from loom.worker.mistakes.own_code import OwnCode, name_module, walk_callers
 
-OBSERVER_ADVICE = " (an observer such as Sentry may have shifted the ids of the agent: restore its earlier setting)"
-
 _PASSING_ON = ("asyncio.", "loom.worker.event_loop.loop", "opentelemetry.instrumentation.asyncio")
 """Modules that only create a task for their caller."""
 

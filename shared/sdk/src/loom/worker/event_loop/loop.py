@@ -21,15 +21,14 @@ from types import FrameType
 from typing import TYPE_CHECKING, Any, cast
 
 from loom.errors import Detached, NotReplaySafe, UnsupportedValue
-from loom.kernel.model.replay_rules import ReplayRules
 from loom.kernel.text.tracebacks import Frame
-from loom.worker.event_loop.agent_branches import OBSERVER_ADVICE, AgentBranches
+from loom.worker.event_loop.agent_branches import AgentBranches
 from loom.worker.event_loop.blocks import list_awaited
 from loom.worker.event_loop.call_sites import locate_handled
 from loom.worker.event_loop.interest import track_race, track_shield
 from loom.worker.event_loop.libraries import name_calling_library, name_failed_call, name_replacement
 from loom.worker.event_loop.message_futures import MessageFuture, MessageTask
-from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
+from loom.worker.event_loop.tasks import CancelCount, Resumed, WorkflowFuture, WorkflowTask, Wrapped
 from loom.worker.event_loop.threaded import describe_function, locate_call_of_anyio
 from loom.worker.mistakes.finalizers import is_finalizing
 from loom.worker.mistakes.findings import UNCHECKED, Findings, warn
@@ -85,9 +84,6 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     has_budgets = False
     """If True, tasks and commands keep their `CallSite`."""
 
-    keeps_handled = False
-    """If True, `sys.exception()` is also right after an await that has raised."""
-
     marks_cleanup_tasks = False
     """If True, a task that handles a cancel begins its cleanup by creating a task, as it does by making a command."""
 
@@ -97,14 +93,12 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     is_halted = False
     """True after `halt`."""
 
-    is_tolerant: Callable[[], bool] | None = None
-    """Under older replay rules, returns whether `loom.misuse.tolerate` may let the workflow function go on."""
-
     advice_on_ids = ""
     """Advice for the end of the error about a logged command that the function doesn't make."""
 
     _agent_branches: AgentBranches | None = None
-    rules: ReplayRules | None = None
+    _cancel_count: type[CancelCount] = CancelCount
+    _proxy: type[Wrapped] = Resumed
     findings: Findings | None = None
     watcher: Watcher | None = None
 
@@ -220,9 +214,8 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         return kind(next(self._numbers), loop=self)
 
     def take_agent_branch(self) -> str | None:
-        """Return the branch for an agent's run or tool call. None under older rules, whose ids count every task."""
-        if not (self.rules and self.rules.numbers_agents and self.findings):
-            self.advice_on_ids = OBSERVER_ADVICE
+        """Return the branch for an agent's run or tool call, or None if its ids count every task."""
+        if self.findings is None:  # the function is being closed
             return None
         self._agent_branches = self._agent_branches or AgentBranches(self._children, self.findings.own)
         return self._agent_branches.take()
@@ -339,8 +332,8 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             branch=self._name_branch(),
             id_branch=self._agent_branches.name_task() if self._agent_branches else None,
             keeps_site=self.has_budgets,
-            keeps_handled=self.keeps_handled,
-            forgets_cancels=self.rules is not None and self.rules.forgets_cancels,
+            cancels=self._cancel_count(),
+            proxy=self._proxy,
             loop=self,
             name=name,
             context=context,

@@ -138,9 +138,8 @@ async def timeout(sleep: asyncio.Future[None], due: asyncio.Future[None] | None 
         cast(WorkflowLoop, task.get_loop()).track_error(timed_out)
         raise timed_out from error
     finally:
-        if has_cancel and task.forgets_cancels:
-            # The block has caught the cancel, or replaced it by an error. An outer timeout would take it for a request.
-            task.uncancel()
+        if has_cancel:  # the block has caught the cancel, or replaced it by an error
+            task.cancels.end_timeout(task)
         due.remove_done_callback(expire)
         due.cancel()
         sleep.cancel()

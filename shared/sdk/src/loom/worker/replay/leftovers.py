@@ -1,7 +1,7 @@
 """The tasks that still run when a workflow function or a `saga` block has ended (loop rule 10).
 
 `ctx.gather` and `ctx.map` cancel their members without waiting, so the members have often just begun their cleanups. A
-second cancel would drop the cleanups. Logs without the rule `finishes_cleanups` have no such cleanups.
+second cancel would drop the cleanups.
 """
 
 from __future__ import annotations
@@ -55,7 +55,7 @@ class Leftovers:
         return bool(self._awaited) and any(command.open for command in reversed(self._commands.by_id.values()))
 
     def _is_working(self, task: WorkflowTask) -> bool:
-        if task.has_lost or not self._commands.rules.ends_in_order:
+        if task.has_lost:
             return False
         own = Block(task.branch, 0, ())
         commands = reversed(self._commands.by_id.values())

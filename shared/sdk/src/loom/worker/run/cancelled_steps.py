@@ -42,7 +42,7 @@ class CancelledSteps:
         instance = self._instance
         if all(each.is_silent or each.has_left for each in self._attempts.outlived):
             return False
-        return bool(self._attempts.has_cancelled or instance.debts.is_used or instance.old_undos or instance.done)
+        return bool(self._attempts.has_cancelled or instance.debts.has_undos or instance.done)
 
     async def count_wait_ms(self) -> int:
         """Return how much longer new commands wait for cancelled steps.
@@ -88,8 +88,7 @@ class CancelledSteps:
             self._instance.debts.abandon(attempt.command, STILL_RAN)
 
     def _list_threads(self, steps: Collection[Command] | None) -> list[RunningAttempt]:
-        outlived = self._attempts.outlived if self._instance.rules.ends_in_order else ()
-        threads = [each for each in outlived if not each.has_left]
+        threads = [each for each in self._attempts.outlived if not each.has_left]
         ids = {step.id for step in steps} if threads and steps is not None else None
         return [each for each in threads if ids is None or each.command.id in ids]
 
@@ -97,7 +96,7 @@ class CancelledSteps:
         """Return the end of the run's wait for cancelled steps, or 0 if no next run or parent's cleanup follows."""
         head = await self._log.read_head()
         is_child = head.parent_key is not None and read_route(head.parent_key) is None
-        if not (head.is_serial or (is_child and has_failed and self._instance.rules.ends_in_order)):
+        if not (head.is_serial or (is_child and has_failed)):
             return Instant(0)
         return await self.choose_go_on_time()
 

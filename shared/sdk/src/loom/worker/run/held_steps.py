@@ -132,7 +132,7 @@ class HeldSteps:
     def list_as_dropped(self, steps: list[Command]) -> None:
         """List held steps that would have run before the execution's end. Otherwise the pause would lose their work."""
         instance = self._owned.instance
-        if not instance.rules.keeps_debts:
+        if not instance.debts.is_logged:
             return
         for step in steps:
             # A payment doesn't begin only to be undone, and nobody needs the loser of a race.

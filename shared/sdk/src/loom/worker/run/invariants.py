@@ -37,7 +37,7 @@ def check_attempt(instance: WorkflowInstance, step: Command, *, has_unwritten: b
     if step.is_spent:
         raise BrokenInvariant("a step with `once` only begins again after a verdict", step)
     debts = instance.debts
-    if not (instance.rules.keeps_debts and debts.is_logged and isinstance(step.request, RunStep)):
+    if not (debts.is_logged and isinstance(step.request, RunStep)):
         return
     if (undone := step.request.undoes) is not None:
         if debts.by_step[undone].state is not DebtState.OWED:

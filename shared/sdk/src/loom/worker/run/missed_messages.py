@@ -67,8 +67,7 @@ def _add_debts(instance: WorkflowInstance, unread: Unread, state: DebtState) -> 
         debt = describe_unread(debts.book, state, message.id, name, message.seq, is_request=message.is_request)
         if debt["was"] in (None, DebtState.MOVED):  # a rerun judges the messages of the old run anew
             new.append(message)
-            if instance.rules.keeps_debts:
-                debts.changed[debt["step"]] = debt
+            debts.report_message(debt)
     return new
 
 

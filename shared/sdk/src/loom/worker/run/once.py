@@ -18,10 +18,6 @@ from loom.worker.event_log import event_factory
 from loom.worker.run.owned_execution import OwnedExecution
 
 LOST = "it has begun under an earlier worker or in an earlier run, and this run has no result"
-OLD_RULES = (
-    "`once` needs an execution that began with Loom 0.4.0 or later: "
-    "let this one finish with code that lacks `once`, or start it anew"
-)
 
 
 class OutcomeUnknown(Exception):

@@ -26,8 +26,8 @@ def must_yield(owned: OwnedExecution, step: Command) -> bool:
     if step.is_repeat:
         # A payment in doubt has only some minutes to get the result that its undo needs.
         return False
-    if instance.done and step.is_undo and instance.rules.keeps_debts:
-        # No deadline drops the undos of an ended function.
+    if instance.done and step.is_undo and instance.debts.is_logged:
+        # No deadline drops the undos of an ended function, because the log has them as debts.
         return True
     if owned.log.cancel_seq is not None:
         # The cancel deadline would cut off a cleanup that waits.

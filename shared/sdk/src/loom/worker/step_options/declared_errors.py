@@ -21,7 +21,6 @@ from loom.client.values.parameters import MeaningChanged
 from loom.errors import ChildFailed, StepFailed
 from loom.kernel.model.payloads import Declared, Failure
 from loom.kernel.model.raw_json import RawJson
-from loom.kernel.model.replay_rules import ReplayRules
 from loom.worker.mistakes.findings import warn
 
 Classes = tuple[Any, ...]  # of exceptions
@@ -62,7 +61,7 @@ def describe_declared(error: BaseException, declared: Classes) -> Declared:
     return Declared(classes=classes, attributes=attributes)
 
 
-def restore_declared(plain: StepFailed, failure: Failure, declared: Classes, rules: ReplayRules) -> StepFailed:
+def restore_declared(plain: StepFailed, failure: Failure, declared: Classes, *, follows_names: bool) -> StepFailed:
     """Return the error with its own class and attributes, or `plain` if the step no longer declares that class."""
     cls = next(filter(_combine, _list_named(failure["classes"], declared)), None)
     if cls is None:
@@ -70,7 +69,7 @@ def restore_declared(plain: StepFailed, failure: Failure, declared: Classes, rul
     error = make_empty(_combine(cls))
     error.args, lost = (plain.message,), set(failure["attributes"])
     vars(error).update({name: value for name, value in vars(plain).items() if not hasattr(cls, name)}, **{PLAIN: plain})
-    converter = Converter(has_codec=True, warns=False, follows_names=rules.follows_names)  # its errors quote no data
+    converter = Converter(has_codec=True, warns=False, follows_names=follows_names)  # its errors quote no data
     for name, packed in failure["attributes"].items():
         try:
             BaseException.__setattr__(error, name, _unpack(converter, cls, name, *packed))

@@ -10,16 +10,14 @@ from loom.kernel.store.result_cache import Item
 from loom.worker.commands.commands import RunStep
 from loom.worker.commands.debts import Debts
 from loom.worker.commands.fingerprints import Fingerprint
-from loom.worker.replay.old_undos import OldUndos
 
 
 class NewUndos:
     """Matches the undos of a rerun with the old run's calls. `of_new_work`: the steps that have a key of this run."""
 
-    def __init__(self, debts: Debts, old_undos: OldUndos) -> None:
+    def __init__(self, debts: Debts) -> None:
         self.of_new_work: set[str | None] = set()
         self._debts = debts
-        self._old_undos = old_undos
         self._digests: dict[str | None, str] = {}  # by the id of the undo's step
 
     def locate_item(self, undo: RunStep, items: Iterable[Item]) -> Item | None:
@@ -27,8 +25,7 @@ class NewUndos:
         calls = [item for item in items if item.asks and (item.type, item.name) == (undo.TYPE, undo.step.name)]
         if same := next((item for item in calls if item.digest == self._digest(undo)), None):
             return same
-        undos = (*(debt.undo for debt in self._debts.by_step.values()), *self._old_undos.list_due())
-        claimed = {self._digest(each) for each in undos if each and each.undoes not in self.of_new_work}
+        claimed = {self._digest(each) for each in self._debts.list_undos() if each.undoes not in self.of_new_work}
         return next((item for item in calls if item.digest not in claimed), None)
 
     def _digest(self, undo: RunStep) -> str:

@@ -10,8 +10,8 @@ from loom.kernel.model.command_ids import branch_in, iterate_branches, name_in
 from loom.kernel.model.debts import DebtState
 from loom.kernel.store.result_cache import Item
 from loom.worker.replay.reruns.answers import Answers
-from loom.worker.replay.reruns.old_keys import OldKeys
-from loom.worker.replay.reruns.old_outcomes import OldOutcomes
+from loom.worker.replay.reruns.earlier_keys import EarlierKeys
+from loom.worker.replay.reruns.earlier_outcomes import EarlierOutcomes
 
 COMPLETED = "the rerun has completed without this call of the old run"
 UNANSWERED = f"{COMPLETED}, which got no answer"
@@ -20,7 +20,9 @@ UNANSWERED = f"{COMPLETED}, which got no answer"
 class Unclaimed:
     """Looks through what is left of the old outcomes and keys. `cleanups`: the items that needn't be called again."""
 
-    def __init__(self, outcomes: OldOutcomes, keys: OldKeys, answers: Answers, cleanups: Collection[str]) -> None:
+    def __init__(
+        self, outcomes: EarlierOutcomes, keys: EarlierKeys, answers: Answers, cleanups: Collection[str]
+    ) -> None:
         self._outcomes = outcomes
         self._keys = keys
         self._answers = answers

@@ -1,4 +1,4 @@
-"""The wait functions of the first two sets of replay rules. Executions that started with these rules keep them."""
+"""The wait functions of logs without the rule `gathers_one_by_one`."""
 
 from __future__ import annotations
 

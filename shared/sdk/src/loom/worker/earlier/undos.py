@@ -7,24 +7,24 @@ undo's idempotency key derives from that of its step, so it stays the same if a 
 
 from __future__ import annotations
 
-from collections.abc import Callable
-from datetime import datetime
 from typing import Any
 
+from loom.kernel.model import payloads as p
 from loom.kernel.model.command_ids import FIRST_BRANCH
+from loom.misuse import misuse
 from loom.worker.commands.commands import Command, Commands, RunStep
-from loom.worker.commands.debts import EVENTS_OF_CHILD, EVENTS_PER_STEP
+from loom.worker.commands.debts import EVENTS_OF_CHILD, EVENTS_PER_STEP, Debts
+from loom.worker.event_loop.tasks import WorkflowFuture
 
 
-class OldUndos:
-    """The steps with an undo that have started. `now`: the time that the workflow function sees."""
+class UnloggedDebts(Debts):
+    """The steps with an undo that have started. Only the worker knows them, so the log's `book` stays empty."""
 
-    def __init__(self, commands: Commands, now: Callable[[], datetime]) -> None:
+    def __init__(self, commands: Commands) -> None:
+        super().__init__(commands)
         self.has_begun = False  # the function's own commands are closed
         self.is_idle = False  # the event that is being applied shows that no attempt is under way
         self.first: Command | None = None
-        self._commands = commands
-        self._now = now
         self._due: dict[str, tuple[RunStep, str]] = {}  # undos and their keys by step, in the order of the results
         self._unended: dict[Command, bool] = {}  # the others, and whether an attempt at them may have been lost
         self._current: Command | None = None
@@ -32,11 +32,31 @@ class OldUndos:
         self._routed_events = 0  # further ones, for the undos that have a queue
         self._is_fork = False
 
-    def __bool__(self) -> bool:
+    @property
+    def has_undos(self) -> bool:
         return bool(self._due or self._unended)
 
     @property
-    def is_waiting(self) -> bool:
+    def are_outstanding(self) -> bool:
+        return self.has_undos or self.is_undoing
+
+    def list_undos(self) -> list[RunStep]:
+        return [undo for undo, _ in self._due.values()]
+
+    def add_child(self, id: str, call: RunStep, awaited: WorkflowFuture) -> None:
+        raise misuse(
+            "a child's undo can't work in a run that began before Loom 0.4.0: "
+            "use the undo in a new version of the workflow"
+        )
+
+    def add_listed(self, debt: p.DebtChange) -> None:
+        pass
+
+    def report_message(self, debt: p.DebtChange) -> None:
+        pass
+
+    @property
+    def is_undoing(self) -> bool:
         """True while an undo is open, or a step that is repeated for its result is open."""
         return self._current is not None and self._current.open
 
@@ -59,14 +79,8 @@ class OldUndos:
         assert isinstance(step.request, RunStep)
         self._due[step.id] = step.request.make_undo(step.id, result, self._commands.converter), f"{key}/undo"
 
-    @property
-    def events_needed(self) -> int:
-        """The room that all undos need in the event log."""
+    def count_needed_events(self) -> int:
         return EVENTS_PER_STEP * (len(self._due) + len(self._unended)) + self._routed_events
-
-    def list_due(self) -> list[RunStep]:
-        """Return the undos that haven't begun."""
-        return [undo for undo, _ in self._due.values()]
 
     def track_rerun(self, *, is_fork: bool) -> None:
         """Remember an EXECUTION_RERUN. A fork must not undo its original's steps, whether it copies or keeps them."""
@@ -96,7 +110,7 @@ class OldUndos:
         elif self._due:
             step, (undo, _) = next(reversed(self._due.items()))
             self.add(step, f"{FIRST_BRANCH}/undo {undo.step.name}/{self._count}")
-        return self.is_waiting
+        return self.is_undoing
 
     def add(self, step: str, id: str) -> bool:
         """Add the undo of this step as the command `id`. Return False if the step has none."""
@@ -111,7 +125,7 @@ class OldUndos:
         return True
 
     def close(self) -> None:
-        """Free the arguments of the undos."""
+        super().close()
         self._due.clear()
         self._unended.clear()
         self.first = self._current = None
@@ -122,5 +136,5 @@ class OldUndos:
         A backoff that is over still counts if nobody has begun the next attempt, as during an outage.
         """
         if step in self._unended and not self._unended[step]:
-            is_delayed = step.retry_at is not None and (self.is_idle or step.retry_at > self._now().timestamp() * 1000)
+            is_delayed = step.retry_at is not None and (self.is_idle or step.retry_at > self.now)
             self._unended[step] = not (is_delayed or step.demand) or step.lost_owners > 0

@@ -14,7 +14,7 @@ from loom.worker.commands.commands import BeginChild, Command
 _Likeness = tuple[str, str | None, str | None]  # a name, a digest of arguments, and a branch or None for any
 
 
-class OldOutcomes:
+class EarlierOutcomes:
     """The old run's outcomes. `unused` shrinks as calls take them, while `counts` and `asking` cover all."""
 
     def __init__(self, items: Iterable[Item]) -> None:

@@ -9,7 +9,7 @@ from loom.kernel.model.command_ids import name_in
 from loom.worker.commands.commands import Command
 
 
-class OldKeys:
+class EarlierKeys:
     """The keys that no step has taken yet, by the ids of their old commands.
 
     `unsure`: the keys whose steps may have had their effect. `settled`: those whose effect may have been reversed.

@@ -1,27 +1,69 @@
-"""The conversions of the replay rules 1 to 3. They lose data, but any change would break the replay of such logs."""
+"""The conversions of logs without the rule `keeps_types`. They lose data, but any change would break a replay."""
 
 from __future__ import annotations
 
-import dataclasses
-import hashlib
 import inspect
-import json
 import logging
 from collections.abc import Callable, Mapping
 from functools import lru_cache
 from typing import Any, get_type_hints
 from weakref import WeakKeyDictionary
 
-from pydantic import BaseModel, TypeAdapter
+from pydantic import TypeAdapter
 from pydantic.errors import PydanticUserError
-from pydantic_core import to_jsonable_python
 
+from loom.client.values.converter import Completer, Function, Packed, convert_input
+from loom.client.values.json_digests import drop_types
+from loom.client.values.parameters import Arguments
 from loom.kernel.model.raw_json import RawJson
+from loom.worker.earlier.values import EarlierConverter
+from loom.worker.replay.defaults import Defaults
 
 logger = logging.getLogger("loom.client.payloads")
 
 _hints: WeakKeyDictionary[Callable[..., Any], Mapping[str, Any]] = WeakKeyDictionary()
-_dump_sorted = json.JSONEncoder(sort_keys=True, separators=(",", ":"), allow_nan=False).encode
+
+
+class UntypedConverter(EarlierConverter):
+    """Neither writes nor reads notes."""
+
+    has_notes = False
+
+    def _pack(
+        self, value: Any, subject: str, receive: object, of_call: object = None, *, as_table: bool = False
+    ) -> Packed:
+        return Packed(encode_value(value))
+
+    def parse(self, text: RawJson) -> Any:
+        return text.parse()
+
+    def unpack(self, form: Any, types: RawJson | None, annotation: Any, subject: str) -> Any:
+        return decode_value(form, annotation)
+
+    def unpack_input(
+        self,
+        function: Function,
+        form: Any,
+        types: RawJson | None,
+        *,
+        constraints: bool = False,
+        complete: Completer | None = None,
+    ) -> Arguments:
+        hints = read_hints(function)
+        return convert_input(function, form, {}, lambda _, item, name: decode_value(item, hints.get(name, Any)))
+
+    def read_result_type(self, function: Function) -> Any:
+        return read_hints(function).get("return", Any)
+
+    def show(self, value: Any) -> RawJson:
+        return encode_value(value)
+
+
+class UnrecordedDefaults(Defaults):
+    """Leaves the defaults from factories as they are, so each replay gets new ones."""
+
+    def fill(self, value: Any, form: Any, types: RawJson | None, origin: str) -> None:
+        pass
 
 
 def encode_value(value: Any) -> RawJson:
@@ -31,17 +73,11 @@ def encode_value(value: Any) -> RawJson:
     TypeError for other objects, and ValueError for NaN, cycles and very deep nesting.
     """
     try:
-        return RawJson.of(_plain(value))
+        return RawJson.of(drop_types(value))
     except RecursionError:
         raise ValueError(
             f"{type(value).__name__} can't be serialized to JSON: it contains itself or is nested too deeply"
         ) from None
-
-
-def digest_value(value: Any) -> str:
-    """Return a hash of the value's JSON, 32 hexadecimal digits. The order of object keys doesn't matter."""
-    text = _dump_sorted(_plain(value))
-    return hashlib.sha256(text.encode()).hexdigest()[:32]
 
 
 def decode_value(value: Any, annotation: Any) -> Any:
@@ -90,36 +126,3 @@ def _new_adapter(annotation: Any) -> TypeAdapter[Any]:
     except (PydanticUserError, NameError) as error:
         logger.warning("can't convert JSON to %s, values stay plain JSON: %s", annotation, error)
         return TypeAdapter(Any)
-
-
-def _plain(value: Any) -> Any:
-    if type(value) in _PLAIN:
-        return value
-    match value:
-        case int() | float() | str():
-            return to_jsonable_python(value)
-        case list() | tuple():
-            return [_plain(item) for item in value]
-        case dict():
-            return {_key(key): _plain(item) for key, item in value.items()}
-        case set() | frozenset():
-            return sorted(map(_plain, value), key=lambda item: json.dumps(item, sort_keys=True))
-        case BaseModel():
-            return _plain(value.model_dump(mode="python"))
-    if dataclasses.is_dataclass(value) and not isinstance(value, type):
-        return {field.name: _plain(getattr(value, field.name)) for field in dataclasses.fields(value)}
-    return _other(value)
-
-
-_PLAIN = (type(None), bool, int, float, str)
-
-
-def _key(key: Any) -> Any:
-    return key if isinstance(key, str | int) else next(iter(to_jsonable_python({key: None})))
-
-
-def _other(value: Any) -> Any:
-    try:
-        return to_jsonable_python(value)
-    except ValueError as error:  # pydantic's PydanticSerializationError
-        raise TypeError(f"{type(value).__name__} can't be serialized to JSON: {error}") from error

@@ -1,0 +1,113 @@
+"""The `ctx` of a workflow function, and the state behind it, under earlier rules."""
+
+from __future__ import annotations
+
+import asyncio
+import copy
+from collections.abc import Sequence
+from contextlib import AbstractAsyncContextManager
+from dataclasses import replace
+from typing import Any
+
+from loom.client.values.annotations import read_signature
+from loom.ids import Instant
+from loom.kernel.model.replay_flags import ReplayRules
+from loom.misuse import misuse
+from loom.worker.commands.commands import BeginChild, ChildRequest
+from loom.worker.commands.names import ID_CHARS_MAX
+from loom.worker.commands.patches import TOLERANT, Patches
+from loom.worker.context import ChildHandle, Context
+from loom.worker.earlier import waiting
+from loom.worker.earlier.loop import EarlierLoop
+from loom.worker.registry import Workflow
+from loom.worker.workflow_state import WorkflowState
+
+
+class EarlierContext(Context):
+    """Makes the commands that the function made in its first run."""
+
+    def __init__(self, rules: ReplayRules, *arguments: Any) -> None:
+        super().__init__(*arguments)
+        self._rules = rules
+        if not rules.gathers_one_by_one:
+            self._wait = waiting.wait
+            self._gather = waiting.gather
+
+    def saga(self) -> AbstractAsyncContextManager[None]:
+        if self._rules.keeps_debts:
+            return super().saga()
+        raise misuse(
+            "ctx.saga() can't work in a run that began before Loom 0.4.0: "
+            "use the block in a new version of the workflow"
+        )
+
+    def start_child(self, workflow: Any, /, *args: Any, **kwargs: Any) -> Any:
+        if kwargs and not self._rules.binds_arguments and isinstance(workflow, Workflow):
+            shifted = _shift_input(workflow, args, kwargs)
+            # Only a child that the log has keeps its wrong arguments. A new one gets the right ones.
+            if shifted and not self._state.patches.decide(f"loom.binds.{self._commands.peek_id(workflow.name)}"):
+                workflow = copy.copy(workflow)
+                vars(workflow)["arrange_input"] = lambda *_: shifted
+        return super().start_child(workflow, *args, **kwargs)
+
+    def attach(self, execution_id: str, *, key: str | None = None, **options: Any) -> Any:
+        if not key and not self._rules.numbers_child_keys:
+            key = f"attach/{execution_id}"[:ID_CHARS_MAX]
+        return super().attach(execution_id, key=key, **options)
+
+    def _ask_for_child(
+        self, name: str, request: ChildRequest, compared: dict[str, Any]
+    ) -> asyncio.Future[ChildHandle[Any]]:
+        if isinstance(request, BeginChild) and not self._rules.digests_inputs:
+            request = replace(request, input_digest=None)
+        if request.key in self._state.starts and not self._rules.numbers_child_keys:
+            there, future = self._state.starts[request.key]
+            if there.workflow == request.workflow:  # the key's first child counts, whatever the arguments are
+                return future
+        return super()._ask_for_child(name, request, compared)
+
+
+class EarlierState(WorkflowState):
+    """Gives the function the times, the keys and the errors of its first run."""
+
+    def __init__(self, rules: ReplayRules, *arguments: Any) -> None:
+        super().__init__(*arguments)
+        self._rules = rules
+        if not rules.tolerates_data:
+            assert isinstance(self.commands.loop, EarlierLoop)
+            self.commands.loop.is_tolerant = Tolerance(self.patches).is_on
+
+    def read_clock(self) -> Instant:
+        if self._rules.reads_late_time:
+            return super().read_clock()
+        return self.now
+
+    def make_child_key(self, key: str) -> str:
+        if self._rules.numbers_child_keys:
+            return super().make_child_key(key)
+        return key
+
+
+class Tolerance:
+    """The patch TOLERANT, which a run gets unless its function may have caught one of the errors."""
+
+    def __init__(self, patches: Patches) -> None:
+        self._patches = patches
+        self._is_on: bool | None = None
+
+    def is_on(self) -> bool:
+        """Return whether the run has the patch. The first call decides."""
+        if self._is_on is None:
+            self._is_on = self._patches.decide(TOLERANT)
+            self._patches.decided.pop(TOLERANT, None)  # users have no old branch to remove
+        return self._is_on
+
+
+def _shift_input(child: Workflow[..., Any], args: Sequence[Any], kwargs: dict[str, Any]) -> dict[str, Any] | None:
+    """Return the wrong arguments that workers without `binds_arguments` gave to the child, or None if they didn't."""
+    signature = read_signature(child.function)
+    bound, parameters = signature.bind(None, *args, **kwargs), list(signature.parameters.values())
+    names = [each.name for each in parameters if each.kind is each.POSITIONAL_OR_KEYWORD][1:]
+    if parameters[0].kind is parameters[0].POSITIONAL_ONLY and bound.kwargs and 0 < len(bound.args[1:]) <= len(names):
+        return {**dict(zip(names, bound.args[1:], strict=False)), **bound.kwargs}
+    return None

@@ -1,0 +1,36 @@
+"""The parts from which a `WorkflowInstance` is built. A log of earlier replay rules replaces some (`earlier/`)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass
+
+from loom.client.values.converter import Converter
+from loom.worker.commands.cancels import Cancels
+from loom.worker.commands.commands import Commands
+from loom.worker.commands.debts import Debts
+from loom.worker.context import Context
+from loom.worker.event_loop.loop import WorkflowLoop
+from loom.worker.replay.defaults import Defaults
+from loom.worker.replay.leftovers import Leftovers
+from loom.worker.replay.reruns.matcher import Matcher
+from loom.worker.workflow_state import WorkflowState
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Parts:
+    """The constructor of each part. It takes the arguments of its default."""
+
+    loop: Callable[..., WorkflowLoop] = WorkflowLoop
+    converter: Callable[..., Converter] = Converter
+    defaults: Callable[..., Defaults] = Defaults
+    commands: Callable[..., Commands] = Commands
+    debts: Callable[..., Debts] = Debts
+    cancels: Callable[..., Cancels] = Cancels
+    state: Callable[..., WorkflowState] = WorkflowState
+    context: Callable[..., Context] = Context
+    leftovers: Callable[..., Leftovers] = Leftovers
+    matcher: Callable[..., Matcher] = Matcher
+
+
+TODAY = Parts()
