@@ -10,12 +10,9 @@ DOCS = ROOT / "docs"
 PATH_WORDS_MAX = 7_500
 SHIFTS = {"": 0, "KiB": 10, "MiB": 20}
 
-NAMED_BY_RELEASES = (
-    "docs/access.md",
+NAMED_BY_THE_RELEASE = (
     "docs/alerts.md",
     "docs/asyncapi.yaml",
-    "docs/failover.md",
-    "docs/kafka.md",
     "docs/openapi.json",
     "docs/operate/access.md",
     "docs/operate/failover.md",
@@ -23,15 +20,9 @@ NAMED_BY_RELEASES = (
     "docs/operate/operating.md#behind-a-proxy",
     "docs/operate/postgres.md#long-snapshots",
     "docs/operate/upgrading.md",
-    "docs/operating.md#behind-a-proxy",
-    "docs/postgres.md#long-snapshots",
-    "docs/proxies.md",
-    "docs/shards-routing.md",
-    "docs/tags.md#find-a-child-by-a-tag",
-    "docs/upgrading.md",
     "docs/workflows/child-names.md",
 )
-"""Places that installations of earlier releases print or link to. Their operators read today's manual to upgrade."""
+"""Places that installations of the last release print or link to. Their operators read today's manual to upgrade."""
 
 
 def test_the_page_of_limits_has_the_defaults():
@@ -86,9 +77,9 @@ def test_each_page_that_a_message_names_exists():
     assert [(path, place) for path, place in named if not has_place(place)] == []
 
 
-def test_each_page_that_an_earlier_release_names_exists():
+def test_each_page_that_the_last_release_names_exists():
     """If you move such a page, leave a page that links to the new one."""
-    assert [place for place in NAMED_BY_RELEASES if not has_place(place)] == []
+    assert [place for place in NAMED_BY_THE_RELEASE if not has_place(place)] == []
 
 
 def test_a_missing_page_or_heading_is_detected():

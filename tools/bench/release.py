@@ -24,7 +24,7 @@ from unittest.mock import patch
 from tests.fixtures.paths import ROOT
 from tests.fixtures.postgres import DURABLE
 from tools.bench.document import describe_run, format_range, format_table, wait_until_quiet
-from tools.bench.last_release import extracted_release
+from tools.bench.last_release import VERSION, extracted_release
 from tools.bench.peers.ratios import FORMS
 from tools.bench.peers.systems import SYSTEMS
 from tools.bench.peers.tables import NAMES
