@@ -10,12 +10,12 @@ from random import Random
 from typing import Any
 from zlib import crc32
 
-from loom.errors import LoomError, StoreUnavailable
+from loom.errors import FleetBehind, LoomError, StoreUnavailable
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event, EventKind, NewEvent
 from loom.kernel.model.heads import LIVE, Head, InboxMessage, Status
 from loom.kernel.model.raw_json import RawJson, encode, split_members
-from loom.kernel.model.replay_rules import REPLAY
+from loom.kernel.model.replay_rules import REPLAY, ReplayFor
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.change import Change, Write, WriteEvents, WriteHead, WriteHint, WriteMessage, WriteTombstones
 from loom.kernel.store.flow_control import QueueRef
@@ -56,6 +56,9 @@ class WatchedStore(MemoryEventStore):
     async def ask(self, call: c.Call[Any]) -> Any:
         if isinstance(call, c.Rerun) and not call.dry_run:
             return await self._rerun(call)
+        if isinstance(call, c.Start) and call.debounce_ms and self.rows.replay_rules < ReplayFor.DEBOUNCES:
+            # No release has stored such a log, so the audit would rightly report it.
+            raise FleetBehind("the releases with these replay rules had no debounce")
         if self.forges_input and isinstance(call, c.Append) and call.expected_seq is not None:
             self.forges_input = False
             call = replace(call, events=tuple(map(_forge, call.events)))
