@@ -14,7 +14,6 @@ OVERSIZED = {
     "shared/conformance/src/loom_conformance/ownership.py": 905,
     "shared/conformance/src/loom_conformance/resume.py": 707,
     "shared/sdk/src/loom/kernel/explain/text.py::format_reason": 110,
-    "shared/sdk/src/loom/worker/replay/instance.py": 705,
 }
 """The lines of files and functions that are older than the limits. Never add an entry or raise a number."""
 

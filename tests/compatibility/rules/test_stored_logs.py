@@ -17,10 +17,10 @@ from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.store.change import WriteEdge, WriteEvents, WriteHead, WriteMessage
 from loom.testing import Loom, run_virtually
 from tests.compatibility.rules.files import LOGS, read_log
-from tests.compatibility.rules.scenes import before_4, before_7, before_8, before_9, before_12, without_flags
+from tests.compatibility.rules.scenes import before_4, before_7, before_8, before_9, before_12, before_13, without_flags
 from tests.compatibility.rules.scenes.scene import ID, LEDGER
 
-OF_FLAGS = before_4.SCENES | before_7.SCENES | before_8.SCENES | before_9.SCENES | before_12.SCENES
+OF_FLAGS = before_4.SCENES | before_7.SCENES | before_8.SCENES | before_9.SCENES | before_12.SCENES | before_13.SCENES
 SCENES = OF_FLAGS | without_flags.SCENES
 FLAGS = {each.name for each in fields(ReplayRules) if each.metadata}
 

@@ -64,6 +64,17 @@ async def list_events(client, execution, kind):
     return [event.payload async for event in client.events(execution.id) if event.kind == kind]
 
 
+@pytest.mark.parametrize("reads_key", [False, True])
+async def test_the_worker_learns_whether_a_process_has_read_its_key(client, story, reads_key):
+    """Only then does a timeout count as an outage."""
+    async with work(client):
+        execution = await client.start(jobs.times_out_once, reads_key)
+        await execution.result(timeout=120)
+
+    [retried] = await list_events(client, execution, "STEP_RETRIED")
+    assert ("outage" in retried) is reads_key
+
+
 @slow
 async def test_a_worker_whose_processes_all_wait_for_results_says_so(client, story, monkeypatch, caplog):
     """Its places are free. A killed process reports no end of its wait, which must not count any longer."""
@@ -740,7 +751,7 @@ MUTANTS = (
     (watch.ProcessWatch._free_memory, "if has_larger", "if False", LIVING),
     (watch.ProcessWatch._free_memory, "self._read_memory() or ", "", DYING),
     (pool.ProcessPool._read_growth_max, "not self._has_suspect", "False", LIMITS),
-    (RunningAttempt.blocks, "error is self.process.limit_error", "False", LIMITS),
+    (RunningAttempt.describe_failure, "error is self.process.limit_error", "False", LIMITS),
     (process.StepProcess._request, "await self._outwait(call)", "pass", KILLS),
     (Attempts._spares, "step.once or ", "", SPARES),
     (Attempts.must_finish_process, "each.process and", "False and", SPARES),

@@ -44,7 +44,7 @@ class Outage(Effects):
         self.calls.append((loom.this_step().execution_id, tag, loom.this_step().idempotency_key))
         await asyncio.sleep(self.rng.randrange(40) / 1000)
         if tag == self.down:
-            raise ConnectionError(tag)
+            raise OSError(tag)
         if tag.endswith("!"):
             raise ValueError(tag)
         return tag

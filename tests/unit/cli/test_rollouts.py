@@ -149,7 +149,7 @@ def test_a_result_of_another_version_that_does_not_fit_reaches_no_handler():
 
     assert is_block(play(withdraw, *releases), "a result of the child invoice")
     with rewrite_in_place(children.check_unfit_result, "started.follows_rollout", "False"):
-        assert play(withdraw, *releases) == "by the handler"
+        assert play(withdraw, *releases, 12) == "by the handler"
 
 
 @scene

@@ -144,7 +144,7 @@ def after(*troubles, workflow=order):
                     return " ".join((result.out + result.err).split())
 
                 await env.client.start(workflow.options(id="x"))
-                await asyncio.sleep(300)
+                await asyncio.sleep(2 * 3600)
                 WORLD.troubles &= {"recalls"}
                 await test(run, env.client)
 

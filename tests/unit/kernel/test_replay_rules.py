@@ -21,7 +21,7 @@ ADDED = {
     10: "",
     11: "reads_late_time",
     12: "forgets_cancels marks_cleanup_tasks",
-    13: "",
+    13: "is_safe_by_default",
 }
 
 

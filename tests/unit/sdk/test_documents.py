@@ -317,7 +317,7 @@ async def test_the_recipes_for_users_of_temporal_work(env) -> None:
 
     assert await (await env.client.start(names["import_with_retries"], "a.csv")).result() == 3
     order = await env.client.start(names["order"], 900)
-    await asyncio.sleep(8 * 24 * 3600)
+    await asyncio.sleep(7.5 * 24 * 3600)
     assert (await env.client.get(order.id)).display_status == "blocked"
     gateway.charge.side_effect = ["paid"]
     await env.client.resume(order.id)

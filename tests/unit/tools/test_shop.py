@@ -124,7 +124,7 @@ def test_a_late_parcel_is_found_unless_its_lease_was_lost(story, end):
 
 def test_a_blocked_undo_is_listed_and_needs_its_outage_as_a_cause():
     """The same ledger breaks the law for a story without the outage."""
-    story = Story((*REFUNDED.events, Down("refund", when="refund")))
+    story = Story((*REFUNDED.events, Down("refund", when="refund")), ("order hasty",))
 
     ledger = play(story)
 
@@ -187,8 +187,8 @@ def test_a_thread_outlasts_its_timeout_on_virtual_time():
 
 def test_a_step_named_as_undone_includes_the_item_that_failed_first():
     """The other item's failure ends the run, because its refund is faster. Both items must pay again."""
-    events = (Order(items=2), Reject(), Down("refund", when="refund"))
-    story = Story(events, traits=("order hand", "order split", "refund shielded"), places=1, reruns=True)
+    events = (Order(items=2), Reject(), Down("refund", 60, when="refund"))
+    story = Story(events, traits=("order hand", "order hasty", "order split", "refund shielded"), places=1, reruns=True)
 
     assert list_deeds(play(story)).count("charge") == 4
     with rewrite_in_place(cuts.find_reversed, "if failure else ()", "if False else ()"):
@@ -245,7 +245,7 @@ IN_CHILDREN = ("order child", "order split")
 GUARDS = {
     "a child that completes before it hears of a timeout isn't listed": (
         Story(
-            (Order(items=3), Lose("charge", 4)),
+            (Order(items=3), Lose("charge", 3)),
             ("charge child", "charge dropped", "order patient", "order split"),
             workers=1,
             places=2,
@@ -259,7 +259,7 @@ GUARDS = {
     "a refund by hand gets a new key for a new payment": (
         Story(
             (Order(items=12), Cancel(when="ship", nth=9, after=1), Down("refund", 20, when="refund"), Down("charge")),
-            ("order hand", "order split"),
+            ("order hand", "order hasty", "order split"),
             reruns=True,
         ),
         (Matcher._may_reverse_new_work, "bool(self._undone)", "False"),
@@ -277,7 +277,7 @@ GUARDS = {
         (Worker._run_again, "claimed.head.parent_key is not None", "False"),
     ),
     "`loom why` names a kept payment although the run has ended its children since": (
-        Story((Order(items=2), Down("ship")), ("order lenient", "ship children")),
+        Story((Order(items=2), Down("ship")), ("order hasty", "order lenient", "ship children")),
         (reasons._explain_final, "any(map(read_changes, events))", "False"),
     ),
 }

@@ -50,7 +50,7 @@ _KEEP_NOTHING = patch_function("why_kept", no_op, KeptPayments)
 MUTANTS = {
     "rerun that ignores the old debts": Mutant(
         "books_balance",
-        Story((Order(), Lose("mail", 5, when="rest"), Resend(when="rest"))),
+        Story((Order(), Lose("mail", 5, when="rest"), Resend(when="rest")), ("order hasty",)),
         patch_function("list_for_new", lambda *_: [], debts.Handover),
     ),
     "refusal that clears a doubt": Mutant(
@@ -145,7 +145,11 @@ MUTANTS = {
     ),
     "preview that hides a second pass": Mutant(
         "previews_are_exact",
-        Story((Order(), Down("ship")), ("order collects", "order persists", "order saga", "order split"), reruns=True),
+        Story(
+            (Order(), Down("ship")),
+            ("order collects", "order hasty", "order persists", "order saga", "order split"),
+            reruns=True,
+        ),
         patch_function("list_after_items", lambda *_: [], text),
     ),
     "preview that hides undone steps": Mutant(

@@ -83,6 +83,8 @@ class Program:
         self.workflows = {each.__name__: self._make_workflow(each) for each in self._list_functions()}
 
     def _make_workflow(self, function: Callable[..., Any]) -> Any:
+        if self._has("order hasty"):
+            return loom.workflow(strict=True, retry=loom.Retry())(function)
         return loom.workflow(strict=True, **(OPTIONS["patient"] if self._has("order patient") else {}))(function)
 
     def _list_functions(self) -> list[Callable[..., Any]]:

@@ -77,6 +77,8 @@ AFTER_CANCELS = {
     "spreads": "sells each item in a child, which a task of its own awaits, and recalls and refunds in ctx.map",
 }
 """Further traits of an order, in which one cancel follows another."""
+UNDRAWN = {"hasty": "gives each step five attempts, also in an outage"}
+"""Traits of an order for the stories in which a short outage must fail a step."""
 SECOND_PASS = "order persists"
 SPREAD = "order spreads"
 HANDLING = ("order lenient", "order quits", "order collects")

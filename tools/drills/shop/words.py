@@ -50,7 +50,7 @@ def tell(story: s.Story, ledger: Ledger) -> str:
 def _tell_shop(story: s.Story) -> Iterator[str]:
     for subject, trait in map(str.split, story.traits):
         if subject == "order":
-            yield f"An order {(s.ORDER_TRAITS | s.AFTER_CANCELS)[trait]}."
+            yield f"An order {(s.ORDER_TRAITS | s.AFTER_CANCELS | s.UNDRAWN)[trait]}."
         else:
             yield f"The step {subject} {(s.STEP_TRAITS | s.CALL_TRAITS)[trait]}."
     if (story.workers, story.places) != (s.Story.workers, s.Story.places):

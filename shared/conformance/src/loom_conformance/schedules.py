@@ -117,7 +117,8 @@ async def a_time_starts_the_workflow_with_its_input_and_options(harness: Harness
         check_equal((head.execution_id, head.queue), (firing_id(it.name, time), harness.queue))
         check_equal((head.subject, head.group, head.priority), ("ada", "acme", 3))
         check(f'"input":{given["input"]}' in first.payload and first.types == given["types"], "the input is kept")
-        check_equal(first.payload.parse()["schedule"], {"name": it.name, "time": time, "offset_s": 0})
+        firing = {"name": it.name, "time": time, "offset_s": 0, "next": time + MINUTE_MS}
+        check_equal(first.payload.parse()["schedule"], firing)
         check_equal((shown.schedule.start, shown.upcoming[:2]), (it.start, (time + MINUTE_MS, time + 2 * MINUTE_MS)))
 
 

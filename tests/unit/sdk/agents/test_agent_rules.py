@@ -71,11 +71,11 @@ def _wrap(cause):
     [
         (_fail(400), 1, 0),
         (_wrap(_fail(404)), 1, 0),
-        (_fail(429, "soon"), 5, 0),
-        (_fail(529), 5, 0),
+        (_fail(429, "soon"), 12, 0),
+        (_fail(529), 12, 0),
         (_fail(408), 5, 5 * BOUND),
         (ConnectionError(), 5, 5 * BOUND),
-        (_wrap(httpx.ConnectTimeout("no")), 5, 0),
+        (_wrap(httpx.ConnectTimeout("no")), 12, 0),
         (_wrap(httpx.ReadTimeout("no")), 5, 5 * BOUND),
         (ExceptionGroup("all models", [_fail(400), _fail(401)]), 1, 0),
         (ExceptionGroup("all models", [_fail(400), _fail(500)]), 5, 5 * BOUND),
@@ -311,7 +311,14 @@ ERRORS, REFUSALS = test_an_error_decides_about_further_attempts_and_the_cost, te
 NESTED = test_requests_inside_a_step_need_its_reservation
 MUTANTS = {
     "retries a 400": (model_calls._ModelCall, "_ask", "advise_retry(error)", "pass", ERRORS, (_fail(400), 1, 0)),
-    "pays unsent": (provider_errors, "_list_failures", "_UNCONNECTED", "()", ERRORS, (ConnectionRefusedError(), 5, 0)),
+    "pays unsent": (
+        provider_errors,
+        "_list_failures",
+        "UNCONNECTED_CLASSES",
+        "()",
+        ERRORS,
+        (ConnectionRefusedError(), 12, 0),
+    ),
     "a 408 is free": (provider_errors, "is_free_status", "_CUT_OFF", "()", ERRORS, (_fail(408), 5, 5 * BOUND)),
     "misses images": (bounds._Hidden, "remove_from", "_UNSEEN_TYPES", "()", REFUSALS, ({"input": IMAGE}, "tokens", "")),
     "mixes currencies": (budgets, "_bound", "!= unit.lower()", "== ''", REFUSALS, ({"model": "gpt-5.5"}, "eur", "")),

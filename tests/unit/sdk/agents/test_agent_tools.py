@@ -35,7 +35,9 @@ def _make_run(step=refund, *, is_approved=True, **options):
     return lambda how: tool_calls.as_tool(step, Options(**options), agent="a", call=call, is_approved=is_approved)(how)
 
 
-@pytest.mark.parametrize(("how", "strict", "calls"), [("", False, 1), ("keyed", False, 5), ("keyed", True, 1)])
+@pytest.mark.parametrize(
+    ("how", "strict", "calls"), [("", False, 1), ("", True, 1), ("keyed", False, 12), ("keyed", True, 12)]
+)
 @virtually
 async def test_an_approved_tool_needs_its_key_for_a_retry(env, how, strict, calls):
     """The key of an inner step counts. A `repr` and the copy for the timeout don't."""
@@ -73,8 +75,8 @@ async def test_a_misspelt_name_gets_a_warning(env, caplog):
 
 MUTANTS = {
     "retries without a key": (Attempts, "_on_done", "drop_retries", "", ("", False, 1)),
-    "misses the key": (Attempts, "launch", "WithWatchedKey", "ThisStep", ("keyed", False, 5)),
-    "strict inherits": (tool_calls, "as_tool", "is_strict()", "False", ("keyed", True, 1)),
+    "misses the key": (Attempts, "launch", "WithWatchedKey", "ThisStep", ("keyed", False, 12)),
+    "strict inherits": (tool_calls, "as_tool", "= drop_retries", "= None", ("", True, 1)),
 }
 
 

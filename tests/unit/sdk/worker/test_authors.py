@@ -223,7 +223,7 @@ def test_an_unusable_annotation_leaves_the_value_as_it_is(function: Any):
     ids=["bug", "exit"],
 )
 def test_a_result_that_does_not_fit_its_type_fails_the_step(read: Callable[[Any], Any], expected: str):
-    """The validation error is raised where the value is awaited."""
+    """Where bugs fail, the validation error is raised at the await."""
 
     class Choosy:
         @classmethod
@@ -235,7 +235,7 @@ def test_a_result_that_does_not_fit_its_type_fails_the_step(read: Callable[[Any]
     async def choose() -> Choosy:
         return SimpleNamespace().__dict__  # type: ignore[return-value]
 
-    @loom.workflow
+    @loom.workflow(on_bug="fail")
     async def reads(ctx: loom.Context) -> str:
         try:
             await ctx.step("s", choose)

@@ -11,7 +11,7 @@ import pytest
 import loom
 from loom import debuggers
 from loom.testing import Loom, run_virtually
-from loom.worker.attempts.attempts import RunningAttempt
+from loom.worker.attempts import failures
 from loom.worker.commands import bugs
 from loom.worker.event_loop import tasks
 from tests.fixtures.mutants.rewriting import rewrite_in_place
@@ -73,7 +73,7 @@ def test_a_quit_in_any_place_blocks_until_a_resume(place, quit, monkeypatch):
     [
         (bugs.is_bug, "debuggers.mark_quit(error)", "saga"),
         (tasks.Resumed.send, "debuggers.mark_quit(raised)", "gather"),
-        (RunningAttempt._has_quit, "isinstance(error.__cause__, SystemExit)", "step"),
+        (failures._has_quit_debugger, "isinstance(error.__cause__, SystemExit)", "step"),
     ],
 )
 def test_each_look_for_a_quit_is_needed(function, old, place, monkeypatch):

@@ -20,10 +20,11 @@ TIMES = []
     ("arguments", "delays_s"),
     [
         ({"initial": timedelta(seconds=10), "cap": MINUTE}, [10, 20, 40, 60]),
-        ({"initial": 10}, [10, 20, 30, 30]),
-        ({"initial": 60}, [60, 60, 60, 60]),
-        ({"initial": MINUTE}, [60, 60, 60, 60]),
-        ({"initial": MINUTE, "cap": math.inf}, [60, 120, 240, 480]),
+        ({"initial": 10}, [10, 20, 40, 80]),
+        ({"initial": 60}, [60, 120, 240, 480]),
+        ({"initial": MINUTE}, [60, 120, 240, 480]),
+        ({"initial": MINUTE, "factor": 10}, [60, 600, 1920, 1920]),
+        ({"initial": MINUTE, "factor": 10, "cap": math.inf}, [60, 600, 6000, 60_000]),
     ],
 )
 def test_delays_are_seconds_or_timedeltas_and_the_default_cap_gives_way(arguments, delays_s):
@@ -75,7 +76,7 @@ async def charge():
 
 @virtually
 async def test_such_a_policy_reaches_the_worker_of_another_queue(env):
-    @loom.workflow(retry=loom.Retry(None, duration=timedelta(hours=1), initial=MINUTE, jitter=False))
+    @loom.workflow(retry=loom.Retry(None, duration=timedelta(hours=1), initial=MINUTE, factor=1, jitter=False))
     async def order(ctx):
         await charge()
 

@@ -43,9 +43,9 @@ JOB_TEMPLATE = '''"""A first job. Run `loom dev NAME.py`, then `loom start NAME 
 import loom
 
 
-# If the job raises, Loom retries it for an hour. Without `retry`, it gives up after five attempts in three seconds.
+# If a service is down, Loom retries the job for an hour. After other errors, it makes five attempts.
 # If the job may hang, crash or use a lot of CPU, add `process=True` and a `timeout`, so that Loom can kill it.
-@loom.job(retry=loom.Retry(duration=3600))
+@loom.job
 def NAME(name: str = "world") -> str:
     """Do your work here, sync or async. After a crash the function runs again, so make it safe to repeat."""
     return f"Welcome, {name}!"

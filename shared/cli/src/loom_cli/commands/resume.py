@@ -20,7 +20,7 @@ from loom.ids import ExecutionRef, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model import parks as p
 from loom.kernel.model.heads import Head
-from loom.kernel.model.once import locate_unsettled
+from loom.kernel.model.once import locate_expired, locate_unsettled
 from loom.kernel.model.questions import check_answers, locate_question
 from loom.kernel.rules.waiting_steps import list_timers
 from loom.kernel.text.commands import locate_waiting_step
@@ -51,9 +51,9 @@ def _declare(parser: ArgumentParser) -> None:
     )
     declare_answers(parser, also_repeats=", or run its waiting retry now")
     parser.add_argument(
-        "--result", type=read_result, metavar="STEP=JSON", help="give the result of a step that waits, or has `once`"
+        "--result", type=read_result, metavar="STEP=JSON", help="give the result of a step that waits or is in doubt"
     )
-    parser.add_argument("--fail", type=filled_text, metavar="STEP", help="fail a step with `once` that had no effect")
+    parser.add_argument("--fail", type=filled_text, metavar="STEP", help="fail a step in doubt that had no effect")
     parser.add_argument("--wake", type=filled_text, metavar="NAME", help="end this sleep or timeout now")
     declare_incarnation(parser)
     declare_server(parser)
@@ -138,7 +138,8 @@ async def _resume_one(args: Namespace, session: Session) -> Exit:
             await say_pauses(server.store, args.namespace, session.output)
     if call.verdict is None and (step := locate_unsettled(park.waits)):
         session.output.warn(
-            f"the step {step} has `once`, so the execution stays blocked: pass --result, --fail or --repeat"
+            f"the step {step} may have had its effect, so the execution stays blocked: "
+            "pass --result, --fail or --repeat"
         )
     session.output.value(resumed, f"event {resumed.resumed_seq}")
     session.output.say(f"runnable; the next free worker continues the execution (token {resumed.token.display})")
@@ -236,9 +237,9 @@ async def _resume_blocked(args: Namespace, session: Session) -> Exit:
     """Resume them one after the other. If the command is interrupted, the next one continues with the rest."""
     async with session.connect(args.url) as server:
         found = iterate_heads(server.store, args.namespace, ["blocked"], **split_workflow(args.workflow))
-        names = {*(args.keep or ()), *(args.repeat or ())}
+        has_names = args.keep or args.repeat
         heads = await collect_heads(found, session.output)
-        blocked = [head for head in heads if not names or locate_question(head.waits) in names]
+        blocked = [head for head in heads if not has_names or _is_answered(head, args)]
         if args.dry_run:
             results = ["blocked"] * len(blocked)
         else:
@@ -255,6 +256,12 @@ async def _resume_blocked(args: Namespace, session: Session) -> Exit:
     return Exit.FAILED if "contended" in results else Exit.COMPLETED
 
 
+def _is_answered(head: Head, args: Namespace) -> bool:
+    """Return whether --keep or --repeat names the step or child at which the execution is blocked."""
+    keep, repeat = args.keep or [], args.repeat or []
+    return locate_question(head.waits) in keep + repeat or locate_expired(head.waits) in repeat
+
+
 async def _resume_each(blocked: list[Head], args: Namespace, store: EventStore, output: Output) -> list[str]:
     results: list[str] = []
     with measure_progress(output, "resuming") as meter:
@@ -269,10 +276,15 @@ async def _resume_each(blocked: list[Head], args: Namespace, store: EventStore, 
 async def _try_resume(store: EventStore, head: Head, args: Namespace) -> str:
     """Resume the execution if it is still at the park that was listed."""
     assert head.park_seq is not None, "blocked executions are parked"
-    if locate_unsettled(head.waits):
+    call = _resume_call(head.ref, head.park_seq, _operator_wait(head.waits))
+    if (expired := locate_expired(head.waits)) in (args.repeat or ()):
+        call = replace(call, step=expired, verdict="repeat")
+    elif locate_unsettled(head.waits):
         return "needs its own answer"
+    else:
+        call = _add_answers(call, args)
     try:
-        await store.ask(_add_answers(_resume_call(head.ref, head.park_seq, _operator_wait(head.waits)), args))
+        await store.ask(call)
     except Refused:
         return "no longer blocked"
     except ResumeContended:
@@ -352,7 +364,8 @@ their ids. Other timers keep their times, and `ctx.now()` doesn't jump:
 A rerun blocks before it would repeat a step or child that has completed. Answer with --keep or --repeat. With
 --blocked, both options only resume the executions that are blocked at the named step or child.
 
-A step with `once` blocks if it may have had its effect. Check whether the effect happened, and pass the step's id to
---result, --fail or --repeat. --blocked doesn't resume an execution that waits for this answer.
+A step blocks if a repeat could double its effect: it has `once`, Loom can't store its result, or its idempotency key
+may have expired. Check whether the effect happened, and pass the step's id to --result, --fail or --repeat. --blocked
+doesn't resume an execution that waits for this answer, except that --repeat with the step's name accepts all old keys.
 """
 COMMAND = Command("resume", _declare, _resume, details=DETAILS)

@@ -5,23 +5,14 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any
 
 from loom.agents.seams import is_named
+from loom.worker.attempts.outages import OVERLOADED, UNCONNECTED_CLASSES, read_response
 from loom.worker.retry import ask_for_backoff, give_up, keep_whole
 
 _PASSING = frozenset({408, 409, 425, 429, 499})  # the statuses below 500 that a later attempt may not get
 _CUT_OFF = frozenset({408, 499})  # the model may have begun
-_OVERLOADED = frozenset({503, 529})
 _CAUSES_MAX = 5
-
-_UNCONNECTED = frozenset(
-    {"ConnectionRefusedError", "gaierror"}
-    | {"ConnectError", "ConnectTimeout", "PoolTimeout"}  # of httpx
-    | {"ClientConnectorError", "ConnectionTimeoutError"}  # of aiohttp
-    | {"EndpointConnectionError", "ConnectTimeoutError"}  # of botocore
-)
-"""The classes of errors that occur before a client has sent anything."""
 
 STATUSES = {"insufficient_quota": 403, "invalid_prompt": 400, "rate_limit_exceeded": 429, "server_error": 500}
 """The status that an error of OpenAI stands for. A failed response has none, and a used-up quota comes as a 429."""
@@ -47,7 +38,7 @@ def is_free(error: BaseException) -> bool:
 
 def is_free_status(status: int) -> bool:
     """Return the same for the status of a response."""
-    return (status // 100 == 4 and status not in _CUT_OFF) or status in _OVERLOADED
+    return (status // 100 == 4 and status not in _CUT_OFF) or status in OVERLOADED
 
 
 def is_passing(error: BaseException) -> bool:
@@ -75,9 +66,9 @@ def _list_failures(error: BaseException, causes: int = _CAUSES_MAX) -> list[_Fai
     """Frameworks raise errors of their own from those of the clients."""
     if isinstance(error, BaseExceptionGroup):
         return [failure for each in error.exceptions for failure in _list_failures(each, causes)]
-    if is_named(error, _UNCONNECTED):
+    if is_named(error, UNCONNECTED_CLASSES):
         return [_Failure(is_free=True)]
-    (status, headers), code = _read_response(error), _read_code(error)
+    (status, headers), code = read_response(error), _read_code(error)
     if status >= 400:
         status = STATUSES[code] if code == "insufficient_quota" else status
         is_refusal = is_free_status(status) and not getattr(error, "in_stream", False)
@@ -85,17 +76,6 @@ def _list_failures(error: BaseException, causes: int = _CAUSES_MAX) -> list[_Fai
     if error.__cause__ is not None and causes:
         return _list_failures(error.__cause__, causes - 1)
     return [_Failure(STATUSES.get(code, 0))]
-
-
-def _read_response(error: Any) -> tuple[int, object]:
-    """Return the status and the headers, or 0 and None."""
-    match response := getattr(error, "response", None):
-        case {"ResponseMetadata": {"HTTPStatusCode": int(status), **others}}:  # botocore
-            return status, others.get("HTTPHeaders")
-    for holder, name in ((response, "status_code"), (response, "status"), (error, "status_code")):
-        if isinstance(found := getattr(holder, name, None), int):
-            return found, getattr(holder, "headers", None)
-    return 0, None
 
 
 def _read_code(error: BaseException) -> str:

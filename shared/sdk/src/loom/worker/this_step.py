@@ -207,16 +207,22 @@ def enter_call(
     return view
 
 
+_KEY_SLOT = vars(ThisStep)["idempotency_key"]
+_NO_USES = (__name__, "dataclasses", "loom.testing.crash_runs", "loom.worker.step_processes.views")
+
+
+def _read_key(view: ThisStep) -> Any:
+    if sys._getframe(1).f_globals.get("__name__") not in _NO_USES:
+        view._key_reads.add(view.name)
+    return _KEY_SLOT.__get__(view)
+
+
 class WithWatchedKey(ThisStep):
-    """The view of an agent's tool, and of its own calls. It remembers who reads a key, but not a copy or a `repr`."""
+    """The view of an attempt, and of its own calls. It remembers who reads a key, but not a copy or a `repr`."""
 
-    def __getattribute__(self, name: str) -> Any:
-        if name == "idempotency_key" and sys._getframe(1).f_globals.get("__name__") not in _NO_USES:
-            self._key_reads.add(self.name)
-        return super().__getattribute__(name)
+    __slots__ = ()
 
-
-_NO_USES = (__name__, "dataclasses", "loom.testing.crash_runs")
+    idempotency_key: Any = property(_read_key, _KEY_SLOT.__set__)
 
 
 class _WithTakenKey(ThisStep):

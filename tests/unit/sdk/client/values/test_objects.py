@@ -177,9 +177,9 @@ def test_a_worker_that_stops_while_the_bucket_is_down_leaves_the_step_to_an_oper
             await env.stop(worker)
         bucket.is_down, bucket.upload_s = False, 0
         env.work(measure)
-        assert "its result is lost" in await read_block(env, execution)
+        assert "can't store its result" in await read_block(env, execution)
         assert runs["produce"] == 1
-        await env.client.resume(execution.id)
+        await env.client.resume(execution.id, repeat=["0/produce/0"])
         assert await execution.result() == len(LARGE)
 
     play(scenario)
@@ -285,7 +285,7 @@ def test_a_worker_without_a_bucket_blocks_and_names_the_setting(workflow, args):
         assert "LOOM_LARGE_VALUES" in await read_block(env, execution)
         await env.stop(worker)
         env.work(workflow)
-        await env.client.resume(execution.id)
+        await env.client.resume(execution.id, repeat=["0/produce/0"] if workflow is measure else [])
         assert await execution.result() in (LARGE, len(LARGE))
 
     play(scenario)

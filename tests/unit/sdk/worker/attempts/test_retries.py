@@ -106,7 +106,7 @@ def test_a_fatal_error_ends_a_duration_at_once():
 
 @pytest.mark.parametrize(
     ("retry", "before"),
-    [(loom.Retry(1, then="block"), 1), (loom.Retry(duration=90, initial=30, jitter=False, then="block"), 4)],
+    [(loom.Retry(1, then="block"), 1), (loom.Retry(duration=90, initial=30, factor=1, jitter=False, then="block"), 4)],
     ids=["one attempt", "a duration"],
 )
 def test_each_resume_of_a_blocked_step_gives_it_one_attempt_with_the_next_number(retry, before):
@@ -140,7 +140,7 @@ def test_each_resume_of_a_blocked_step_gives_it_one_attempt_with_the_next_number
     [
         ({"duration": float("nan")}, "NaN"),
         ({"duration": float("inf")}, "must be finite"),
-        ({"duration": timedelta(days=7)}, "cap=121 or more"),
+        ({"duration": timedelta(days=7)}, "cap=61 or more"),
         ({"duration": 60, "initial": 0}, "fill the event log"),
     ],
 )

@@ -167,10 +167,6 @@ def test_a_cancel_of_an_attempt_is_no_unlisted_error():
     assert not POLICY._is_over(1, asyncio.CancelledError())
 
 
-def test_an_unlisted_error_blocks_if_the_policy_says_so():
-    assert loom.Retry(retryable=[ConnectionError], then="block")._blocks_after(1, ValueError())
-
-
 def test_a_routed_call_without_the_option_has_the_members_of_earlier_releases():
     """Workers of 0.6.0 pass each member to their `Retry`."""
     form = routed_calls._describe_retry(charge.options(retry=loom.Retry(2)), policies.DEFAULT_RETRY)

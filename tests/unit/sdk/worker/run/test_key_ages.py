@@ -141,7 +141,6 @@ async def rerun_late(env):
 
 LATE = {
     "retry": (loom.Retry(2, initial=3 * DAY, cap=3 * DAY, jitter=False), do_nothing),
-    "resume": (loom.Retry(1, then="block"), resume_late),
     "rerun": (None, rerun_late),
 }
 
@@ -164,12 +163,17 @@ def test_a_late_attempt_runs_and_leaves_a_doubt(way, queue):
     assert (end.status, end.ledger) == ("completed", ["charge a", "charge a"])
 
 
-def test_a_late_attempt_at_an_undo_leaves_a_doubt():
+def test_a_late_attempt_at_an_undo_needs_an_answer_and_leaves_a_doubt():
     async def order(ctx):
         await charge.options(undo=refund.options(retry=None))()
         raise loom.Fatal("sold out")
 
-    end = play(order, script=resume_late, lost={"refund a": 1})
+    async def script(env):
+        await resume_late(env)
+        await env.until("w", "blocked")
+        await env.client.resume("w", repeat=[(await env.client.why("w")).reasons[0].unsettled])
+
+    end = play(order, script=script, lost={"refund a": 1})
 
     assert end == End("failed", ["charge a", "refund a", "refund a"], {"refund": "doubt"})
 
@@ -230,7 +234,7 @@ MUTANTS = {
     ),
     "a late attempt is silent": (
         (key_ages, "admit_attempt", "debts.add_listed(doubts[-1])", "pass"),
-        test_a_late_attempt_at_an_undo_leaves_a_doubt,
+        test_a_late_attempt_at_an_undo_needs_an_answer_and_leaves_a_doubt,
     ),
 }
 

@@ -85,7 +85,7 @@ def test_a_failed_step_is_tried_five_times_unless_its_policy_says_otherwise():
     times = [time for how, time in tries if how == "by default"]
     pauses = [after - before for before, after in pairwise(times)]
     assert Counter(how for how, _ in tries) == {"by default": 5, "unnamed": 5, "once": 1}
-    assert all(pause <= 0.2 * 2**number + 0.02 for number, pause in enumerate(pauses))
+    assert all(0.2 * 2**number <= pause <= 0.25 * 2**number + 0.02 for number, pause in enumerate(pauses))
     assert len({round(pause / 2**number, 3) for number, pause in enumerate(pauses)}) == 4
 
 
@@ -337,7 +337,7 @@ def test_a_result_over_the_size_limit_fails_with_advice():
     async def wordy(ctx: loom.Context) -> str:
         return "x" * 17_000_000
 
-    @loom.workflow
+    @loom.workflow(on_bug="fail")
     async def wordy_step(ctx: loom.Context) -> str:
         try:
             return await ctx.step("write", lambda: "x" * 17_000_000)

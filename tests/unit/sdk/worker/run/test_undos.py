@@ -15,9 +15,11 @@ from loom.kernel.model.store_limits import Limits
 from loom.kernel.reruns import cuts, rules
 from loom.reruns import DryReplay
 from loom.testing import Loom, explore, run_virtually
-from loom.worker.attempts.attempts import Attempts, RunningAttempt
+from loom.worker.attempts import failures
+from loom.worker.attempts.attempts import Attempts
 from loom.worker.earlier.steps import EarlierSteps
 from loom.worker.earlier.undos import UnloggedDebts
+from loom.worker.run import step_ends
 from loom.worker.step_options.undos import bind_undo
 from loom.worker.warm import Warm
 
@@ -584,9 +586,9 @@ MUTANTS = {
         lambda: test_a_rerun_repeats_undone_steps_with_new_keys({}),
     ),
     "an undo may fail": (
-        RunningAttempt,
-        "blocks",
-        lambda *_: False,
+        step_ends,
+        "decide_after_failure",
+        lambda _: failures.Fail(),
         lambda: test_an_undo_that_fails_blocks_until_a_deploy_has_mended_it(loom.Fatal),
     ),
 }

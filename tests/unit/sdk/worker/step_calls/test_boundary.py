@@ -274,7 +274,7 @@ def play_group(errors, **options):
         ([Expired, ExceptionGroup("inner", [Declined()])], "declined", 1),
         ([loom.Fatal("no")], "Fatal", 1),
         ([loom.Fatal("no"), Declined], "ExceptionGroup", 1),
-        ([ConnectionError, ConnectionError], "ConnectionError", 5),
+        ([ConnectionError, ConnectionError], "ConnectionError", 12),
         ([Declined, ConnectionError], "ExceptionGroup", 5),
     ],
 )

@@ -54,7 +54,11 @@ def advise_on_block(head: Head, reason: Reason, reasons: Sequence[Reason]) -> st
     """Return what to do about the block in `reason`. `reasons`: all of this execution."""
     code = read_block_code(head.waits)
     if reason.unsettled:
-        return FOR_VERDICT
+        return (
+            f"{FOR_VERDICT} {_advise_on_keys(name_in(reason.unsettled))}"
+            if code == BlockCode.EXPIRED_KEY
+            else FOR_VERDICT
+        )
     if reason.key:
         return _advise_on_question(code, reason.key)
     if needs_new_code(reason) and head.undos_ahead:
@@ -91,6 +95,10 @@ def advise_on_blocks(need: Need) -> str | None:
     if may_have_wrong_result(need, code):
         return f"{_RESUME} {IF_WRONG_RESULT} To give up, or if you did a step's work by hand, ask `loom why` first."
     return None
+
+
+def _advise_on_keys(step: str) -> str:
+    return f"If the service keeps its keys for longer, a resume with --blocked --repeat {step} answers for all."
 
 
 def _advise_on_code(block: Reason | Need, code: str | None) -> str | None:

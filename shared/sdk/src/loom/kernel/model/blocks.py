@@ -30,7 +30,8 @@ class BlockCode(StrEnum):
     MAP_TOO_LARGE = "map-too-large"  # `at` describes the map
     TOO_MANY_FAILURES = "too-many-failures"  # of the items of a map
     UNAWAITED_FAILURE = "unawaited-failure"
-    VERDICT = "verdict"  # `at` is the step with `once`
+    VERDICT = "verdict"  # `at` is the step that may have had its effect
+    EXPIRED_KEY = "expired-key"  # likewise, but a repeat may also name all steps like it
     INVARIANT = "invariant"  # the worker has found a fault in Loom itself
 
     # The questions of a rerun about the command `at`: whether to keep its old outcome, or its old idempotency key.

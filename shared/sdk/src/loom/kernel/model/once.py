@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from loom.kernel.model.blocks import BlockCode, read_code
+from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.parks import OperatorWait, Wait
 
 WAIT_ID = "once"
@@ -13,3 +15,12 @@ WAIT_ID = "once"
 def locate_unsettled(waits: Iterable[Wait]) -> str | None:
     """Return the id of the step for which a blocked execution needs a verdict, or None."""
     return next((wait.operator.at for wait in waits if isinstance(wait, OperatorWait) and wait.id == WAIT_ID), None)
+
+
+def locate_expired(waits: Iterable[Wait]) -> str | None:
+    """Return the name of the step whose idempotency key may have expired, or None.
+
+    An operator who knows that the service keeps its keys can repeat all such steps by this name.
+    """
+    blocks = (wait.operator for wait in waits if isinstance(wait, OperatorWait))
+    return next((name_in(block.at or "") for block in blocks if read_code(block) == BlockCode.EXPIRED_KEY), None)

@@ -80,6 +80,9 @@ class ReplayRules:
     marks_cleanup_tasks: bool = _since(12)
     """After a stop of children, a cleanup may begin with a new task. Otherwise the end of the run would cancel it."""
 
+    is_safe_by_default: bool = _since(13)
+    """A workflow without options is strict, waits out outages, keeps its messages, and blocks before a repeat."""
+
 
 @cache
 def rules_of(number: int) -> ReplayRules:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
-from loom.errors import NonDeterminism
+from loom.errors import ChildFailed, NonDeterminism, StepFailed
 from loom.kernel.model import payloads as p
 from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
@@ -91,6 +91,10 @@ class EarlierInstance(WorkflowInstance):
         if self.rules.finishes_cleanups:
             return super()._wind_down()
         return True
+
+    def _block_for_unfit(self, error: StepFailed | ChildFailed) -> None:
+        if self.rules.is_safe_by_default:
+            super()._block_for_unfit(error)
 
     # Undos without debts.
 

@@ -2,14 +2,23 @@
 
 from __future__ import annotations
 
+from loom.errors import StoreUnavailable, UnsupportedValue
+from loom.ids import Instant
+from loom.kernel.model.events import NewEvent
 from loom.kernel.model.heads import Head
+from loom.kernel.model.replay_flags import rules_of
 from loom.kernel.model.replay_rules import REPLAY
+from loom.worker.attempts.attempts import RunningAttempt
+from loom.worker.commands.commands import Command
 from loom.worker.earlier.instances import EarlierInstance
 from loom.worker.earlier.log import EarlierLog
 from loom.worker.earlier.steps import EarlierSteps, EarlierUnwinder
+from loom.worker.event_log import event_factory
 from loom.worker.run.exits import Exits
 from loom.worker.run.parts import RunParts
+from loom.worker.run.patience import Patience
 from loom.worker.run.run import Run
+from loom.worker.run.step_ends import StepEnds
 
 
 def choose_run(head: Head) -> type[Run]:
@@ -25,11 +34,43 @@ class EarlierExits(Exits):
             await super().record_hand_back()
 
 
+class EarlierPatience(Patience):
+    """Gives an outage five attempts like any other error, so that a fallback follows within seconds."""
+
+    async def choose_ms(self, step: Command, since: Instant) -> int | None:
+        if rules_of(self._owned.head.replay_rules).is_safe_by_default:
+            return await super().choose_ms(step, since)
+        return None
+
+
+class EarlierStepEnds(StepEnds):
+    """Fails a step whose result is too large, because the function may have an `except` clause for that."""
+
+    async def _report_lost_result(self, running: RunningAttempt, error: BaseException, now: Instant) -> NewEvent | None:
+        assert isinstance(self._instance, EarlierInstance)
+        if self._instance.rules.is_safe_by_default:
+            return await super()._report_lost_result(running, error, now)
+        if isinstance(error, StoreUnavailable):
+            lost = StoreUnavailable(f"its result is lost, because {error}")
+            return event_factory.step_blocked(running.command, running.view.attempt, lost, now)
+        if self._is_left_open(running, error):
+            return None
+        if isinstance(error, UnsupportedValue) and self._blocks_on_bug and self._is_needed(running.command):
+            raise error
+        return event_factory.step_failed(running.command, error, now)
+
+
 class EarlierRun(Run):
     """A run with the parts for earlier rules."""
 
     _parts = RunParts(
-        instance=EarlierInstance, log=EarlierLog, steps=EarlierSteps, unwinder=EarlierUnwinder, exits=EarlierExits
+        instance=EarlierInstance,
+        log=EarlierLog,
+        patience=EarlierPatience,
+        ends=EarlierStepEnds,
+        steps=EarlierSteps,
+        unwinder=EarlierUnwinder,
+        exits=EarlierExits,
     )
 
     def can_leave(self) -> bool:

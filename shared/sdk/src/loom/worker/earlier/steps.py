@@ -58,6 +58,9 @@ class EarlierSteps(Steps):
         if self._rules.ends_in_order:
             await super().sort_out(cause)
 
+    def _must_ask_about_key(self, step: Command) -> bool:
+        return self._rules.is_safe_by_default and super()._must_ask_about_key(step)
+
     # Undos without debts.
 
     async def begin(self, step: Command, *, has_yielded: bool = False) -> None:

@@ -31,14 +31,23 @@ def apply_verdict(
     is_for_waiting_step = payload["wait"] is None  # otherwise the park has asked about a step with `once`
     if is_for_waiting_step and payload["verdict"] == "repeat":
         return _repeat_now(commands.values(), payload["step"], event.recorded_at)
+    if step is None and payload["verdict"] == "repeat":
+        return _trust_keys(commands.values(), payload["step"])
     if step is None or not (step.is_spent or is_for_waiting_step):
         return
     if payload["verdict"] == "repeat":
-        step.is_spent = False
+        step.is_spent, step.key_used_at = False, None
     else:
         # The effect has happened. So a result that doesn't fit must ask again, and no attempt may follow.
         step.is_spent = step.is_spent or not step.has_transaction
         verdicts[step] = payload
+
+
+def _trust_keys(commands: Iterable[Command], name: str) -> None:
+    """Allow the next attempt at all steps with this name whose keys may have expired."""
+    for step in commands:
+        if step.key_used_at is not None and not step.is_once and name_in(step.id) == name:
+            step.is_spent, step.key_used_at = False, None
 
 
 def _repeat_now(commands: Iterable[Command], step: str, now: Instant) -> None:

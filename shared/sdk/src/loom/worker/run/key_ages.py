@@ -9,6 +9,31 @@ from loom.worker.commands.debts import Debts, may_expire
 from loom.worker.event_log import event_factory
 from loom.worker.run.owned_execution import OwnedExecution
 
+FORGOTTEN = (
+    "an attempt may have had its effect more than 23 hours ago, and the service may have forgotten its idempotency key"
+)
+
+
+class KeyExpired(Exception):
+    """Another attempt might repeat the step's effect. Users see this name in the reason of the block."""
+
+
+def may_be_forgotten(step: Command, now: Instant) -> bool:
+    """Return whether the service may have forgotten the key of an earlier attempt, while the step was held up.
+
+    A policy that retries for days is the user's choice. Only a further day without an attempt counts then.
+    """
+    if step.key_used_at is None or step.is_repeat or not may_expire(step):
+        return False
+    planned_at = step.retry_at or step.key_used_at
+    return has_expired(planned_at if has_expired(step.key_used_at, planned_at) else step.key_used_at, now)
+
+
+async def ask_before_attempt(owned: OwnedExecution, step: Command) -> None:
+    """Block the step until an operator gives a verdict, as for a step with `once`."""
+    blocked = event_factory.step_blocked(step, step.attempts, KeyExpired(FORGOTTEN), owned.now())
+    await owned.log.record(event_factory.add_to_end(blocked, {"has_expired_key": True}))
+
 
 async def admit_attempt(owned: OwnedExecution, step: Command) -> bool:
     """Return whether an attempt may begin. If it may double an earlier effect, first record that doubt."""

@@ -16,7 +16,7 @@ from loom.worker.step_calls.result_waits import ResultWaits, StepView
 from loom.worker.step_calls.spending import Spending
 from loom.worker.step_processes.enqueuing import open_destination
 from loom.worker.step_processes.messages import Ask
-from loom.worker.this_step import Ending, ReadTimes, ThisStep
+from loom.worker.this_step import Ending, ReadTimes, ThisStep, WithWatchedKey
 
 _FIXED = ("name", "execution_id", "attempt", "idempotency_key", "fence", "deadline", "scheduled_at", "_may_repeat")
 
@@ -27,8 +27,7 @@ _FIXED = ("name", "execution_id", "attempt", "idempotency_key", "fence", "deadli
 def describe_view(view: ThisStep) -> dict[str, Any]:
     """Return the data for `make_view`."""
     return {
-        # An agent's tool must not seem to have read its key.
-        "fixed": {name: object.__getattribute__(view, name) for name in _FIXED},
+        "fixed": {name: getattr(view, name) for name in _FIXED},
         "has_heartbeat": view._heartbeat is not None,
         "keeps_nested_calls": view.checkpoint._store.keeps_nested_calls,
         "spending": view._spending,
@@ -49,6 +48,8 @@ def answer(view: ThisStep, topic: str, *values: Any) -> object:
             cast(ResultWaits, view._result_waits).end(view, *values)
         case "times":
             return cast(ReadTimes, view._read_times)()
+        case "read_key":
+            view._key_reads.add(*values)
         case "beat":
             cast(HeartbeatTimer, view._heartbeat).beat()
         case "report":
@@ -73,7 +74,7 @@ def make_view(described: dict[str, Any], ask: Ask) -> ThisStep:
     spending: Spending | None = described["spending"]
     if spending is not None:
         spending.reports = _Reports(ask)
-    return ThisStep(
+    return WithWatchedKey(
         **described["fixed"],
         checkpoint=checkpoint,
         _reporter=_Reporter(ask),
@@ -83,6 +84,7 @@ def make_view(described: dict[str, Any], ask: Ask) -> ThisStep:
         _result_waits=_ResultWaits(ask),
         _read_times=lambda: ask("times"),
         _endings=_Endings(ask),
+        _key_reads=_KeyReads(ask),
     )
 
 
@@ -95,6 +97,19 @@ class _Endings(list[Ending]):
     def __getitem__(self, index: Any) -> Any:
         ending = self._ask("ending")
         return ([] if ending is None else [ending])[index]
+
+
+class _KeyReads(set[str]):
+    """The steps that have read their keys. The worker hears of the first at once, before any timeout."""
+
+    def __init__(self, ask: Ask) -> None:
+        self._ask = ask
+
+    def add(self, name: str) -> None:
+        if not self:
+            with suppress(RuntimeError):  # a fork may read the key, but may not ask
+                self._ask("read_key", name)
+        super().add(name)
 
 
 class _Heartbeat(HeartbeatTimer):
