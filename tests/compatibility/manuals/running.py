@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import subprocess
 import sys
 import tarfile
@@ -17,6 +18,9 @@ QUICK = ("test_examples.py", "test_documents.py", "test_recipes.py", "test_sched
 
 EDITS: dict[str, str] = {}
 """Changes to the old tests, where a private name has moved or a message for people differs. Never change a program."""
+
+UPGRADED = {" --cautious": ""}
+"""Changes to the old pages that the upgrade steps in the changelog ask for."""
 
 _SETTINGS = """
 [pytest]
@@ -51,6 +55,14 @@ def unpack_manual(folder: Path) -> None:
     (folder / "pytest.ini").write_text(_SETTINGS)
     (folder / "conftest.py").write_text(_FIXTURES)
     _replace(folder.glob("tests/**/*.py"), EDITS)
+    _replace(folder.glob("docs/**/*.md"), UPGRADED)
+    _answer_before_rerun(folder / "docs/workflows/recovery.md")
+
+
+def _answer_before_rerun(page: Path) -> None:
+    """Follow the upgrade step for reruns, which need their answer before they begin."""
+    asking = re.compile(r"\$ loom rerun may --yes\n.*?\$ loom resume may --repeat close_books\n", re.DOTALL)
+    page.write_text(asking.sub("$ loom rerun may --repeat close_books --yes\n", page.read_text("utf-8")), "utf-8")
 
 
 def _replace(paths: Iterable[Path], changes: dict[str, str]) -> None:

@@ -17,11 +17,20 @@ from loom.kernel.model.replay_rules import REPLAY
 from loom.kernel.store.change import WriteEdge, WriteEvents, WriteHead, WriteMessage
 from loom.testing import Loom, run_virtually
 from tests.compatibility.rules.files import LOGS, read_log
-from tests.compatibility.rules.scenes import before_4, before_7, before_8, before_9, before_12, before_13, without_flags
+from tests.compatibility.rules.scenes import (
+    before_4,
+    before_7,
+    before_8,
+    before_9,
+    before_12,
+    before_13,
+    values_before_13,
+    without_flags,
+)
 from tests.compatibility.rules.scenes.scene import ID, LEDGER
 
 OF_FLAGS = before_4.SCENES | before_7.SCENES | before_8.SCENES | before_9.SCENES | before_12.SCENES | before_13.SCENES
-SCENES = OF_FLAGS | without_flags.SCENES
+SCENES = OF_FLAGS | without_flags.SCENES | values_before_13.SCENES
 FLAGS = {each.name for each in fields(ReplayRules) if each.metadata}
 
 make_adapter = cache(TypeAdapter)
@@ -48,6 +57,15 @@ def test_a_stored_log_goes_wrong_under_its_flag(flag):
         status, result = finish(flag)
 
     assert (status, result, LEDGER) != (scene.status, scene.result, scene.ledger)
+
+
+@pytest.mark.parametrize("name", values_before_13.SCENES)
+def test_a_stored_log_with_a_message_or_a_value_goes_wrong_under_safe_defaults(name):
+    """One flag stands for several changes, each with a log of its own."""
+    with force(values_before_13.FLAG):
+        finish(name)
+
+    assert SCENES[name].ledger != LEDGER
 
 
 def test_each_flag_has_a_stored_log():

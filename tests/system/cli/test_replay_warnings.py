@@ -62,6 +62,7 @@ def test_each_risk_is_named_once_and_the_exit_code_stays(desk):
 
     async def run():
         async with Loom() as env:
+            env.memory.rows.replay_rules = 12  # under later rules, the replaced parameter blocks
             env.work(shop["order"], shop["invoice"], shop["report"])
             for _ in range(2):
                 await env.client.start(shop["order"], shop["Cart"](cents=5), notify=True)

@@ -141,9 +141,7 @@ async def test_an_operators_morning(shop, page):
     await expect(page.locator("#needs-failed")).to_contain_text(f"the carrier is down {HOSTILE}")
     await press(page, "link", "Rerun all")
     await expect(page.get_by_role("row", name=re.compile("order-.*ship"))).to_have_count(len(ORDERS))
-    await expect(page.locator("#commands")).to_contain_text(
-        f"loom rerun order-1 --cautious --yes -n default --url {shop.url}"
-    )
+    await expect(page.locator("#commands")).to_contain_text(f"loom rerun order-1 --yes -n default --url {shop.url}")
     await check_page(page)
     await press(page, "button", "Rerun the ticked ones")
     await page.reload()

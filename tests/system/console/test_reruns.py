@@ -25,6 +25,7 @@ from tests.fixtures.sdk.rerun_shop import (
     run_during_outage,
     trip,
 )
+from tests.fixtures.sdk.unanswered import without_answers
 from tests.fixtures.served_store import run_worker, serve_store
 
 ACTIONS = "/console/actions/default"
@@ -55,11 +56,12 @@ async def test_a_run_that_went_on_after_its_failure_has_no_plain_rerun(env, http
         assert (choice.buttons, list(choice.links)[1:]) == ({}, ["Start at the failure", "Start at charge"])
 
         preview = await choice.follow(start)
-        await preview.press()
+        if id == "b":
+            assert "wasn't rerun" in (await preview.press()).text
+        assert (await preview.press(typed={"answer-apologize": '"keep"'})).status == 200
         await env.client.result(id)
 
         assert ("--undone charge" in preview.commands[0]) == (id == "a")
-        assert "--cautious" in preview.commands[0]
     assert read_ledger("a") == ["charge", "refund", "charge", "ship"]
     assert read_ledger("b") == ["charge", "apologize", "ship"]
 
@@ -119,6 +121,7 @@ async def test_a_question_is_answered_in_the_preview(env, http):
     assert (read_ledger("may"), read_ledger("june")) == (["close"], ["close", "close"])
 
 
+@without_answers()
 @in_shop(may=(month, "may"), june=(month, "june"), july=(month, "july"))
 async def test_blocked_runs_need_an_answer_alone_or_together(env, http):
     """There is no default."""
@@ -186,12 +189,9 @@ async def test_an_operator_chooses_and_answers_in_a_browser(page):
         await page.goto(f"{server.url}{ACTIONS}/rerun?id=may")
         await press(page, "link", "Start at the failure")
         await check_page(page)
-        await press(page, "button", "Rerun it")
-        await expect(page.get_by_role("link", name="Keep or repeat")).to_be_visible(timeout=WITHIN_MS)
-        await press(page, "link", "Keep or repeat")
         await page.get_by_label("Keep or repeat close_books?").select_option(label="repeat")
-        await expect(page.locator("#commands")).to_contain_text("loom resume may --repeat close_books")
-        await press(page, "button", "Resume it")
+        await expect(page.locator("#commands")).to_contain_text("loom rerun may --repeat close_books")
+        await press(page, "button", "Rerun it")
         await client.result("may")
 
     assert (read_ledger("a"), read_ledger("may")) == (["charge", "refund", "charge", "ship"], ["close", "close"])

@@ -13,6 +13,7 @@ from loom.worker.commands.fingerprints import Fingerprint
 from loom.worker.replay.main_task import MainTask
 from loom.worker.step_options import declared_errors
 from tests.fixtures.mutants.rewriting import rewrite_in_place
+from tests.fixtures.sdk.last_rules import under_last_rules
 from tests.unit.sdk.client.values import test_names as n
 from tests.unit.sdk.client.values import test_names_law as law
 
@@ -30,6 +31,11 @@ def holds(draw):
     return partial(law.test_a_value_keeps_its_meaning_or_the_execution_blocks, draw)
 
 
+def guessing(test):
+    """Run the test under the rules that guess renames. Later ones block in any case."""
+    return under_last_rules()(test)
+
+
 MUTANTS = {
     "positions follow a swap": (
         parameters._has_same_past,
@@ -43,12 +49,17 @@ MUTANTS = {
         "None",
         blocks("a, b=0", "1", "x=0, a=0"),
     ),
-    "a removal shifts": (parameters._is_renamed, "name not in old.names", "True", blocks("a, *, b=0", "1", "b=0")),
+    "a removal shifts": (
+        parameters._is_renamed,
+        "name not in old.names",
+        "True",
+        guessing(blocks("a, *, b=0", "1", "b=0")),
+    ),
     "an insertion is a rename": (
         parameters._is_renamed,
         "not is_crowded",
         "True",
-        blocks("a, b", "1, 2", "x=0, y=0, b=0"),
+        guessing(blocks("a, b", "1, 2", "x=0, y=0, b=0")),
     ),
     "keywords block": (parameters._locate_position, "or name in keywords", "", holds(law.draw_input)),
     "a digest is enough": (
@@ -57,7 +68,12 @@ MUTANTS = {
         "None",
         holds(law.draw_step),
     ),
-    "a removed member is renamed": (members._locate_changed, "name not in now", "False", holds(law.draw_enum)),
+    "a removed member is renamed": (
+        members._locate_changed,
+        "name not in now",
+        "False",
+        guessing(holds(law.draw_enum)),
+    ),
     "bare values pass": (unpacking.Restorer._build_record, "has_bare_enums(cls)", "False", holds(law.draw_enum)),
     "fields shift": (members._check_fields, "key == position", "True", holds(law.draw_tuple)),
     "an input fails": (

@@ -25,6 +25,7 @@ from tests.fixtures.sdk.programs import (
     make_workflows,
     programs,
 )
+from tests.fixtures.sdk.unanswered import without_answers
 
 
 @pytest.fixture(autouse=True)
@@ -98,7 +99,8 @@ async def check_rerun(program, values, down, how):
         done = list_results(env)
 
         options = {"new_id": "fork"} if "fork" in how else {"with_children": "children" in how}
-        rerun = await env.client.rerun("drawn", code=DryReplay(*workflows) if "code" in how else None, **options)
+        with without_answers():
+            rerun = await env.client.rerun("drawn", code=DryReplay(*workflows) if "code" in how else None, **options)
         asked = await answer_all(env, rerun.execution.execution_id)
         result = await env.client.result(rerun.execution.execution_id, timeout=60)
 

@@ -23,6 +23,7 @@ from loom.worker.event_loop import groups
 from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.replay.leftovers import Leftovers
+from loom.worker.replay.messages import Messages
 from loom.worker.run.exits import Exits
 from loom.worker.run.run import Run
 from loom.worker.run.step_ends import StepEnds
@@ -214,7 +215,7 @@ def ignore_unsafe_calls(patch: pytest.MonkeyPatch) -> None:
 
 
 def leave_misfits_unrecorded(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(WorkflowInstance, "take_misfit", lambda body: None)
+    patch.setattr(Messages, "take_misfit", lambda body: None)
 
 
 def clean_up_at_once(patch: pytest.MonkeyPatch) -> None:

@@ -65,7 +65,7 @@ async def test_why_advises_the_undos_of_a_blocked_run_and_not_its_failure(shell)
 
     why = await shell("why", "a")
 
-    assert list_commands(why) == [["resume", "a"], ["rerun", "a", "--result", "STEP=JSON", "--cautious"], ["undo", "a"]]
+    assert list_commands(why) == [["resume", "a"], ["rerun", "a", "--result", "STEP=JSON"], ["undo", "a"]]
     assert "fail" not in why.out
     assert "terminate it first" in (await shell("undo", "a", "--dismiss", "paid")).err
 

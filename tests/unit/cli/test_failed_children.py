@@ -57,7 +57,7 @@ async def test_why_offers_to_rerun_an_abandoned_child():
         assert "loom rerun" in await env.loom(f"why {await read_child(env)}")
 
 
-@pytest.mark.parametrize("flags", ["", "--cautious", "--with-parent --cautious"])
+@pytest.mark.parametrize("flags", ["", "--with-parent"])
 @virtual
 async def test_the_preview_of_a_replaced_payment_warns_and_promises_nothing(flags):
     reset(down=[1])
@@ -73,13 +73,14 @@ async def test_the_preview_of_a_replaced_payment_warns_and_promises_nothing(flag
 
 
 @virtual
-async def test_a_rerun_of_many_warns_and_refuses_nothing_new():
+async def test_a_rerun_of_many_warns_and_needs_an_answer_for_the_other_payment():
     reset(down=[1])
     async with running(checkout, "pay", beside=[card]) as env:
         words = await env.loom("rerun --failed --with-parent --yes")
 
         assert "may have done the work in another way" in words
-        assert "1 of 1 executions are rerun" in words
+        assert "0 of 1 executions are rerun" in words
+        assert "don't rerun, or that work happens twice" in words
 
 
 @virtual

@@ -51,8 +51,8 @@ async def test_plan_leaves_out_what_has_changed_and_can_be_applied_again(shell, 
     shell.clock.advance(3 * 3_600_000)
     executions = await fail(shell, "b", "c", "d")
     plan = str(tmp_path / "plan.json")
-    assert "refund" in (await shell("rerun", "--failed", "--since", "2h", "--plan", plan)).out
-    await shell("rerun", "c", "--yes")
+    assert "refund" in (await shell("rerun", "--failed", "--since", "2h", "--keep", "refund", "--plan", plan)).out
+    await shell("rerun", "c", "--undone", "charge", "--yes")
 
     results = [await shell("rerun", "--apply", plan, "--rate", "1000", "--json") for _ in range(2)]
 
@@ -86,7 +86,7 @@ async def test_why_names_the_error_and_the_command_and_show_links_both_runs(shel
     old = execution.ended_link.ref.execution_id
 
     why = (await shell("why", "a")).out
-    await shell("rerun", "a", "--yes")
+    await shell("rerun", "a", "--undone", "charge", "--yes")
 
     assert "ConnectionError: the carrier is down" in why
     assert "loom rerun a" in why
@@ -127,7 +127,7 @@ async def test_answers_reach_the_new_runs_from_a_plan_and_from_a_resume(shell, t
     """With answers, --blocked leaves the executions alone that ask nothing."""
     (planned,) = await fail(shell, "a")
     plan = str(tmp_path / "plan.json")
-    await shell("rerun", "a", "--keep", "charge", "--repeat", "ship", "--plan", plan)
+    await shell("rerun", "a", "--keep", "charge", "--repeat", "refund", "--plan", plan)
     await shell("rerun", "--apply", plan)
     one, many, other = [await planned.harness.start_owned(execution_id=id) for id in ("one", "many", "other")]
     for execution, wait in ((one, QUESTION), (many, QUESTION), (other, operator())):
@@ -139,7 +139,7 @@ async def test_answers_reach_the_new_runs_from_a_plan_and_from_a_resume(shell, t
     runs = (await planned.read_execution((await planned.head()).ref), one, many)
     answers = [(await run.log())[-1].payload.parse() for run in runs]
     assert [(form["keep"], form["repeat"]) for form in answers] == [
-        (["charge"], ["ship"]),
+        (["charge"], ["refund"]),
         (["refund"], []),
         ([], ["refund"]),
     ]

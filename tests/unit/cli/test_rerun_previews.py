@@ -24,6 +24,7 @@ from tests.fixtures.sdk.rerun_shop import (
     tour,
     trip,
 )
+from tests.fixtures.sdk.unanswered import without_answers
 
 
 def in_shop(**starts):
@@ -76,7 +77,7 @@ async def test_an_undo_needs_no_choice(env, shell):
         "twice Nothing else that has completed happens a second time.",
     ]
     assert "step charge undone runs again, with a new idempotency key" in list_lines(await shell("rerun", "t"))
-    assert list_commands(await shell("why", "t")) == [["rerun", "t", "--cautious"]]
+    assert list_commands(await shell("why", "t")) == [["rerun", "t"]]
 
 
 @in_shop(t=(trip,))
@@ -97,7 +98,7 @@ async def test_preview_of_a_parent_begins_with_the_undone_steps_of_its_child(env
     await env.client.result("x")
 
     assert (list_lines(one)[1], list_lines(many)[0]) == (undone, undone)
-    assert list_lines(one)[4].startswith("children Children go on from their own logs, and may ask you too: x~c")
+    assert list_lines(one)[3].startswith("children Children go on from their own logs, and may ask you too: x~c")
     assert len(list_commands(why)) == 1
     assert read_ledger("trip") == ["charge", "refund", "charge", "ship"]
 
@@ -132,7 +133,7 @@ async def test_why_offers_a_choice_whose_first_command_charges_again(env, shell)
     preview = await shell(*(word.replace("STEP", "charge") for word in undone), "--yes")
     await env.client.result("a")
 
-    assert ("The workflow ran refund after its failure" in why.out, plain) == (True, ["rerun", "a", "--cautious"])
+    assert ("The workflow ran refund after its failure" in why.out, plain) == (True, ["rerun", "a"])
     assert "undone Undone work runs again with a new idempotency key: charge." in list_lines(preview)
     assert read_ledger("a") == ["charge", "refund", "charge", "ship"]
 
@@ -146,7 +147,7 @@ async def test_preview_has_labels_and_begins_with_what_happens_twice(env, shell)
     assert lines == [
         f"perhaps After items had failed, the old run completed close_books. {MAY_BE_RECOVERED}",
         "twice Work happens a second time if the workflow gets there: the event closed.",
-        "asks If the workflow gets to close_books, the run blocks and asks: keep or repeat?",
+        "answer Loom refuses the rerun until you have answered for close_books: undone, keep or repeat?",
         "items 1 failed item runs again.",
         "starts The new run starts at the step ship: abroad.",
         "WHAT OLD RUN NEW RUN",
@@ -157,6 +158,7 @@ async def test_preview_has_labels_and_begins_with_what_happens_twice(env, shell)
     ]
 
 
+@without_answers()
 @in_shop(may=(month, "may"), june=(month, "june"))
 async def test_why_and_needs_explain_a_question_with_commands_that_answer_it(env, shell):
     """Both runs ask the same, so they are one need."""
@@ -185,7 +187,7 @@ async def test_preview_of_a_cancelled_execution_says_where_it_starts_and_what_it
     await env.client.cancel("q")
     await env.until("q", "cancelled")
 
-    assert list_lines(await shell("rerun", "q"))[3:5] == [
+    assert list_lines(await shell("rerun", "q"))[2:4] == [
         "starts The new run starts where the old run was when it was cancelled, and without the cancel request.",
         "unread The new run gets these messages: note.",
     ]

@@ -13,6 +13,7 @@ from loom.worker.commands.debts import Debts
 from loom.worker.replay.reruns.matcher import Matcher
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.mutants.rewriting import rewrite
+from tests.fixtures.sdk.unanswered import without_answers
 
 WORLD = SimpleNamespace(ledger={}, troubles=set())
 
@@ -287,6 +288,7 @@ async def test_a_rerun_only_repeats_the_block_that_has_failed_the_run(run, clien
     assert (deeds(), (await client.get("x")).status) == ("charge refund ship recall ship", "completed")
 
 
+@without_answers()
 @after("ship rejects", "mail rejects", workflow=fallback)
 async def test_a_final_step_that_the_rerun_bypasses_is_listed(run, client):
     """The first block succeeds this time, so the customer has paid the invoice for nothing."""

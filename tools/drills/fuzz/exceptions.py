@@ -124,6 +124,11 @@ INEXPRESSIBLE_RULES = (
         r"the log of \S+ ends at",
     ),
     InexpressibleRule(
+        "a rerun without an answer for the work after the failure",
+        "the document can't know what is stored",
+        r"(?s)/rerun: \S+ wasn't rerun\.",
+    ),
+    InexpressibleRule(
         "a rerun that names a step or an event which isn't in the event log",
         "the document can't know what is stored",
         r"(?s)/rerun: (no step .* (has run|ran before the failure)|the event log has no step|event \d+ can't be kept)",

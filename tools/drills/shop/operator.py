@@ -206,11 +206,15 @@ class Operator:
             return await self._do("undo", id, "--error", FAILED_ITEMS, "--dismiss", "sold by a second pass")
         for child in dict.fromkeys(each["child"] for each in preview["after_failure"] if each["child"]):
             if any(each["child"] == child and each["name"] in REVERSED for each in preview["after_failure"]):
-                await self._rerun(["rerun", child, "--cautious"])
+                await self._rerun(["rerun", child])
         words += [word for step in self._list_undone(preview) for word in ("--undone", step)]
         words = await self._confirm_names(words)
         if (preview := await self._preview(words)) is None or _warns(preview, is_only_way="--as" in advice):
             self._note(f"the preview keeps the operator from: loom {shlex.join(words)}")
+            return False
+        for name in dict.fromkeys(each["name"] for each in preview["unanswered"]):
+            words += ["--keep" if await self._is_still_right(id, name) else "--repeat", name]
+        if preview["unanswered"] and (preview := await self._preview(words)) is None:
             return False
         self._ledger.reruns.append((name_order(id), read_time()))
         return await self._apply(words, preview)

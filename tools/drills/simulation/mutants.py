@@ -5,7 +5,8 @@ If a change of Loom or of the stories makes a seed miss its mutant, `--mutant NA
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any
@@ -110,6 +111,17 @@ _FORGET_DEBTS = combine(
     _change_result(Debts, "list_due", lambda _: []), patch_function("read_debts", _list_none, debts)
 )
 
+
+@contextmanager
+def _repeat_handled_failures() -> Iterator[None]:
+    """The store would otherwise ask about each fallback, and the law accepts what an operator has answered."""
+    with (
+        patch_function("_mark_handled", no_op, failed_items)(),
+        patch_function("_list_unanswered", lambda *_: (), reruns)(),
+    ):
+        yield
+
+
 MUTANTS = {
     "rerun without a result cache": Mutant("never_twice", 30, _change_cache(lambda _: {"items": {}})),
     "rerun without the old keys": Mutant("attempts_share_their_key", 2, _change_cache(lambda _: {"keys": {}})),
@@ -129,7 +141,7 @@ MUTANTS = {
     "preview that keeps everything": Mutant(
         "previews_come_true", 2, _change_preview(lambda preview: {"kept": preview.kept + preview.again})
     ),
-    "preview without refunds": Mutant("previews_warn", 36, _change_preview(lambda _: {"after_failure": ()})),
+    "preview without refunds": Mutant("previews_warn", 49, _change_preview(lambda _: {"after_failure": ()})),
     "rerun without its priority": Mutant(
         "new_runs_keep_their_options",
         2,
@@ -196,7 +208,7 @@ MUTANTS = {
     ),
     "no sweep of timers": Mutant("nothing_stands_still", 55, patch_function("wake", _leave_parked, OverdueParks)),
     "time that has passed as an error": Mutant("only_programs_fail", 51, patch_function("tolerate", _raise, clock)),
-    "rerun of handled failures": Mutant("good_items_rest", 571, patch_function("_mark_handled", no_op, failed_items)),
+    "rerun of handled failures": Mutant("good_items_rest", 571, _repeat_handled_failures),
     "batch without a tally": Mutant("failed_items_are_counted", 33, patch_function("tally_all", no_op, Items)),
     "repair that repairs nothing": Mutant("loom_stays_sound", 38, patch_decision(c.Repair, _write_nothing)),
     "warm execution without its key": Mutant(
@@ -245,7 +257,7 @@ MUTANTS = {
     "list of each message that a run ends without": Mutant(
         "right_listeners_have_no_entry",
         726,
-        partial(rewrite, UnreadMessages, "end", "if is_lost:", "if True:"),
+        partial(rewrite, UnreadMessages, "end", "self._is_lost_at_end(unread, how)", "True"),
     ),
     "run now that changes nothing": Mutant(
         "letters_follow_the_operator", 186, patch_decision(c.RunNow, _write_nothing)

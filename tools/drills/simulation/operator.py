@@ -195,17 +195,19 @@ class Operator:
             results=dict.fromkeys(quotes, f"replaced {next(self._numbers)}"),
             new_id=new_id,
             new_keys=action.new_keys,
-            cautious=not action.answer,
             with_children=action.relatives == "children",
             with_parent=action.relatives == "parent",
         )
         if action.new_keys and any(each.name == "refund" for each in (await rerun(dry_run=True)).preview.after_failure):
             rerun = partial(rerun, new_keys=False, undone="charge")
-        names = sorted({each.name for each in (await rerun(dry_run=True)).preview.asks}) if action.answer else []
+        first = (await rerun(dry_run=True)).preview
+        # The store insists on the answers for the work after the failure. The other questions may wait for a resume.
+        names = sorted({each.name for each in (*first.unanswered, *(first.asks if action.answer else ()))})
+        answer = action.answer or ("keep" if action.start_at is None else "repeat")
         top = run.family if action.relatives == "parent" else run.id
         for name in names:
-            self._ledger.add(Answered(execution_id=new_id or top, name=name, repeat=action.answer == "repeat"))
-        preview = (await rerun(**{action.answer or "keep": names})).preview
+            self._ledger.add(Answered(execution_id=new_id or top, name=name, repeat=answer == "repeat"))
+        preview = (await rerun(**{answer: names})).preview
         self._ledger.met_deleted |= bool(preview.lost_items)
         asked = {run.read_children().get(each.id) for each in preview.asks if each.status != "completed"}
         self._ledger.met_deleted |= any(each.is_deleted and each.id in asked for each in self._ledger.list_newest())

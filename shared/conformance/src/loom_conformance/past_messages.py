@@ -53,6 +53,35 @@ async def a_message_is_recognised_after_the_deletion_of_its_link(harness: Harnes
 
 
 @SUITE.case
+async def the_next_link_inherits_a_message_that_was_consumed_but_not_read(harness: Harness) -> None:
+    """I16: before the newer messages, and with its large payload."""
+    payload, digest = await store_value(harness, f'"{mint()}"'.encode())
+    first = await harness.start_owned()
+    await first.send(message_id=ID, payload=payload)
+    await first.append(CONSUMED)
+    await first.send(message_id="next")
+
+    second = await first.continue_as_new(unread=(ID, "unknown"))
+    await first.ended_link.delete()
+    await forget_unused_values(harness)
+
+    check_equal(await second.inbox(), [ID, "next"])
+    await read_value(harness, digest)
+
+
+@SUITE.case
+async def an_answered_request_is_never_unread_again(harness: Harness) -> None:
+    """I66: the next link would carry it out a second time."""
+    first = await harness.start_owned()
+    await first.send(message_id=ID)
+    await first.append(CONSUMED, replied(7))
+
+    second = await first.continue_as_new(unread=(ID,))
+
+    check_equal(await second.inbox(), [])
+
+
+@SUITE.case
 async def a_deleted_coded_payload_is_recognised(harness: Harness) -> None:
     """I3: by its fingerprint, or by its bytes if it had none."""
     for first in (mark(b"one", b"f"), mark(b"two")):

@@ -82,7 +82,7 @@ async def a_preview_names_the_forks_that_may_do_the_work(harness: Harness) -> No
     """I67: a rerun of many leaves their original out. A fork that was ended doesn't count."""
     old, ids = await start_failed(harness), [ExecutionId(mint("fork")) for _ in range(2)]
     for id in ids:
-        await harness.store.ask(c.Rerun(**old.seen, new_id=id))
+        await harness.store.ask(c.Rerun(**old.seen, new_id=id, undone=("charge",)))
     await harness.store.ask(c.Terminate(namespace=harness.namespace, execution_id=ids[1], incarnation=ANY))
 
     preview = await read_preview(old)

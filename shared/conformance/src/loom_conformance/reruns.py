@@ -56,7 +56,9 @@ async def start_failed(harness: Harness, **members: Any) -> Execution:
 
 
 def rerun_call(execution: Execution, **members: Any) -> c.Rerun:
-    """Build a rerun of this incarnation."""
+    """Build a rerun of this incarnation. Unless it is a preview, it has an answer for the refund of `start_failed`."""
+    if members.keys().isdisjoint(("dry_run", "undo", "undone", "keep_names", "repeat_names")):
+        members["repeat_names" if "start_at" in members else "keep_names"] = ("refund",)
     return c.Rerun(**(execution.seen | {"batch_id": mint()} | members))
 
 
@@ -115,6 +117,17 @@ async def a_preview_sorts_the_effects_and_changes_nothing(harness: Harness) -> N
     )
     check_equal(preview.behind, (c.PastEffect(id="0/refund/0", type="step", status="completed", name="refund"),))
     check_equal((preview.asks, preview.after_failure, preview.twice), (preview.behind, preview.behind, ()))
+
+
+@SUITE.case
+async def a_rerun_needs_an_answer_for_the_work_after_the_failure(harness: Harness) -> None:
+    """I67: the new run would ship an order that was refunded."""
+    old = await start_failed(harness)
+
+    check_equal([each.name for each in (await read_preview(old)).unanswered], ["refund"])
+    await check_refused(Invalid, harness.store.ask(rerun_call(old, keep_names=())))
+    await check_refused(Invalid, harness.store.ask(rerun_call(old, keep_names=("charge",), start_at="ship")))
+    await make_rerun(old, undone=("charge",))
 
 
 @SUITE.case

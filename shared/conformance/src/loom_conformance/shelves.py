@@ -88,9 +88,9 @@ async def an_explicit_place_keeps_only_what_is_named(harness: Harness) -> None:
     """Unless the call is `guarded`."""
     wishes: list[dict[str, Any]] = [{}, {"keep_names": ("refund",)}, {"guarded": True}]
 
-    runs = [await make_rerun(await start_failed(harness), start_at="ship", **members) for members in wishes]
+    runs = [await make_rerun(await start_failed(harness), start_at="2", **members) for members in wishes]
 
-    check_equal([list(await _read_cache(run)) for run in runs], [[], ["0/refund/0"], ["0/refund/0"]])
+    check_equal([list(await _read_cache(run)) for run in runs], [[], ["0/refund/0"], ["0/charge/0"]])
 
 
 @SUITE.case
@@ -115,7 +115,7 @@ async def a_resume_records_the_answers_to_a_question(harness: Harness) -> None:
 async def a_failed_child_is_rerun_when_its_parent_takes_it(harness: Harness) -> None:
     """I67, I3: once, whether the copied log has started it or not. A completed one has outlived its own log."""
     old, children = await _start_family(harness)
-    new = await make_rerun(old)
+    new = await make_rerun(old, keep_names=(WORKFLOW,))
     await children["good"].delete()
     await new.claim()
     check_equal((await children["bad"].head()).link, 1)
@@ -137,7 +137,7 @@ async def a_failed_child_is_rerun_when_its_parent_takes_it(harness: Harness) -> 
 async def a_worker_takes_only_the_children_on_its_shelf(harness: Harness) -> None:
     """Otherwise it could rerun any execution. It takes each once, and none whose log it needs but can't have."""
     old, children = await _start_family(harness)
-    new, stranger = await make_rerun(old), await start_failed(harness)
+    new, stranger = await make_rerun(old, keep_names=(WORKFLOW,)), await start_failed(harness)
     await new.claim()
     await harness.store.ask(await _take_call(new, "good", children["good"]))
     await children["late"].delete()
@@ -153,7 +153,7 @@ async def a_worker_takes_only_the_children_on_its_shelf(harness: Harness) -> Non
 async def a_fork_forks_a_failed_child(harness: Harness) -> None:
     """The child of the original stays as it is."""
     old, children = await _start_family(harness)
-    fork = await make_rerun(old, new_id=harness.mint_id())
+    fork = await make_rerun(old, new_id=harness.mint_id(), keep_names=(WORKFLOW,))
     await fork.claim()
 
     async with harness.check_unchanged(children["bad"]):

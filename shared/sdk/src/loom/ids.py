@@ -30,7 +30,14 @@ class DecimalString(int):
     def __get_pydantic_core_schema__(cls, source: Any, handler: Any) -> Any:
         from pydantic_core import core_schema
 
-        return core_schema.no_info_after_validator_function(cls.parse, core_schema.str_schema(pattern=_DECIMAL))
+        text = core_schema.no_info_after_validator_function(cls.parse, core_schema.str_schema(pattern=_DECIMAL))
+        # A workflow may pass `ctx.execution` on, whose incarnation is an instance already.
+        instance_or_text = core_schema.no_info_before_validator_function(cls._format_instance, text)
+        return core_schema.json_or_python_schema(json_schema=text, python_schema=instance_or_text)
+
+    @classmethod
+    def _format_instance(cls, value: object) -> object:
+        return str(int(value)) if isinstance(value, cls) else value
 
 
 class Incarnation(DecimalString):

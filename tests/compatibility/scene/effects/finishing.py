@@ -68,7 +68,8 @@ async def finish(place: Place) -> list[str]:
                 await client.send(id, "go")
             for id in ("undo-blocked", "replaced"):
                 await client.resume(id)
-            await client.resume("rerun-asks", keep=["close_books"])
+            if not (await client.get("rerun-asks")).ended:  # up to 0.10.0, a rerun could begin without this answer
+                await client.resume("rerun-asks", keep=["close_books"])
             found = _await_erasure(place)
             ends = await asyncio.gather(*(read_end(client, id) for id in ENDS))
         found |= {id: (end, ENDS[id]) for id, end in zip(ENDS, ends, strict=True)} | await _check_budget(client)

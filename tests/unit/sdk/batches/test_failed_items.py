@@ -21,6 +21,7 @@ from tests.fixtures.batch_repairs import (
     with_fallback,
 )
 from tests.fixtures.batches import WORLD, batch, done, fetch, make_step, part, reset, running, store, virtual
+from tests.fixtures.sdk.unanswered import without_answers
 
 
 async def list_parts(env):
@@ -101,6 +102,7 @@ async def test_item_that_leaves_its_fallback_asks_first():
         assert done("ship") == []
 
 
+@without_answers()
 @virtual
 async def test_kept_payment_is_still_known_as_refunded():
     """A later rerun from the handled failure pays again."""
@@ -165,7 +167,7 @@ async def test_one_answer_counts_for_all_parts(answer, reports):
     reset(down=[1, 7])
     WORLD.after = True
     async with running(batch, 3, 3) as env:
-        assert "gets to report in a child (2 times), the run blocks and asks" in await env.loom("rerun day1")
+        assert "until you have answered for report in a child" in await env.loom("rerun day1")
         assert "nothing was rerun, because children have run report" in await env.loom("rerun day1 --yes")
 
         await repair(env, f"--{answer} report")

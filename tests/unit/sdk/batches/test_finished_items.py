@@ -90,7 +90,7 @@ async def test_patch_after_the_map_stays_off():
         await repair(env, "--keep report")
 
         assert (done("report"), done("scan")) == ([0], [])
-        assert "gets to report" in preview
+        assert "answered for report" in preview
         assert "careful" not in preview
 
 
@@ -203,7 +203,7 @@ async def test_cleanup_after_a_cancel_is_not_taken_for_the_work():
     async with running(part, [0, 2]) as env:
         await env.loom("cancel day1", wait=60)
 
-        assert "gets to report, the run blocks and asks" in await env.loom("rerun day1")
+        assert "until you have answered for report" in await env.loom("rerun day1")
 
 
 @virtual

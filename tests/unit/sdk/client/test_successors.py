@@ -192,8 +192,8 @@ async def test_a_fork_of_a_run_with_a_successor_repeats_no_step(env):
     assert "fork" in (await env.client.why(name)).next
     remedies = Commands().list_remedies(await env.client.get(name), Reason(code="failed", after="refund"), "default")
     assert [line.removeprefix(f"loom rerun '{name}' ") for line in remedies] == [
-        "--undone STEP --as NEW_ID --cautious",
-        "--as NEW_ID --cautious",
+        "--undone STEP --as NEW_ID",
+        "--as NEW_ID",
     ]
 
     await env.client.rerun(name, new_id="copy")

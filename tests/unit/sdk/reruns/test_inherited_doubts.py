@@ -79,7 +79,11 @@ def test_the_result_of_the_step_that_takes_the_key_clears_the_doubt():
 
 
 def test_a_dismissed_doubt_does_not_return_at_the_end():
-    assert play_rerun(invoices, dismiss) == End("completed", ["charge a", "invoice"])
+    async def then(env):
+        await dismiss(env)
+        await env.client.resume("w", repeat=["do"])
+
+    assert play_rerun(invoices, then) == End("completed", ["charge a", "invoice"])
 
 
 @pytest.mark.parametrize("before", [None, "keep", "repeat"])

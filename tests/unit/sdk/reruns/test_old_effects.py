@@ -10,12 +10,11 @@ import pytest
 
 import loom
 from loom.errors import IllegalTransition, Invalid
-from loom.kernel.reruns import failed_items, key_ages, previews, rules, takes, undo_runs
+from loom.kernel.reruns import failed_items, key_ages, previews, rules, undo_runs
 from loom.kernel.reruns.debts import Handover
 from loom.kernel.reruns.result_cache import CachePlanner
 from loom.testing import Loom, run_virtually
 from loom.worker.commands.debts import Debts
-from loom.worker.mistakes import findings
 from loom.worker.replay.reruns.matcher import Matcher
 from loom.worker.replay.reruns.unclaimed import Unclaimed
 from loom.worker.run.unwinder import Unwinder
@@ -24,6 +23,7 @@ from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk import old_effect_cases as cases
 from tests.fixtures.sdk import old_effects
 from tests.fixtures.sdk.bank import DAY, HOUR, MINUTE, End, charge, deploy, do, pay, play, refund
+from tests.fixtures.sdk.unanswered import without_answers
 
 charge_once = charge.options(retry=None)
 try_once = do.options(retry=None)
@@ -105,6 +105,7 @@ def test_a_rerun_leaves_a_dismissed_part_alone():
     visit(case)
 
 
+@without_answers()
 def test_the_rerun_of_a_question_still_knows_the_second_map():
     async def case(site):
         await cases.run_once(site, old_effects.billing, "charge")
@@ -144,30 +145,24 @@ def replace_charge(**options):
     return play(charges, script=rerun_with(debits, **options), lost={"charge a": 1})
 
 
-def test_an_unanswered_step_is_listed_with_a_warning(caplog, monkeypatch):
-    monkeypatch.setattr(findings, "_warned", {})
-
-    assert replace_charge() == End("completed", ["charge a", "debit"], {"charge": "abandoned"})
-    assert "do may replace charge" in caplog.text
+async def allow_the_new_step(env, _):
+    assert (await env.client.get("w")).display_status == "blocked"
+    await env.client.resume("w", repeat=["do"])
 
 
 def test_a_repeated_name_is_not_listed():
-    assert replace_charge(repeat=["charge"], cautious=True) == End("completed", ["charge a", "debit"])
+    assert replace_charge(repeat=["charge"]) == End("completed", ["charge a", "debit"])
 
 
 def test_repeat_answers_the_question_and_the_old_step_is_listed():
-    async def then(env, _):
-        assert (await env.client.get("w")).display_status == "blocked"
-        await env.client.resume("w", repeat=["do"])
-
-    assert replace_charge(cautious=True, then=then) == End("completed", ["charge a", "debit"], {"charge": "abandoned"})
+    assert replace_charge(then=allow_the_new_step) == End("completed", ["charge a", "debit"], {"charge": "abandoned"})
 
 
 def test_a_new_step_beside_the_old_step_does_not_ask():
     async def both(ctx):
         await ctx.gather(do("mail", 5), charge_once("a"))
 
-    end = play(charges, script=rerun_with(both, cautious=True), lost={"charge a": 1})
+    end = play(charges, script=rerun_with(both), lost={"charge a": 1})
 
     assert end == End("completed", ["charge a", "mail"])
 
@@ -181,7 +176,7 @@ def test_an_old_step_with_a_new_key_does_not_ask():
         await charge_once("a")
         await do("mail", 5)
 
-    end = play(order, script=rerun_with(in_turn, cautious=True, new_keys=True), down={"charge a": MINUTE})
+    end = play(order, script=rerun_with(in_turn, new_keys=True), down={"charge a": MINUTE})
 
     assert end == End("completed", ["mail", "charge a"])
 
@@ -212,7 +207,7 @@ def test_the_cleanup_of_a_cancel_does_not_ask():
         finally:
             await refund("a")
 
-    script = rerun_with(waits, cautious=True, then=lambda env, _: env.client.cancel("w"))
+    script = rerun_with(waits, then=lambda env, _: env.client.cancel("w"))
 
     assert play(charges, script=script, lost={"charge a": 1}) == End("cancelled", ["charge a", "refund a"])
 
@@ -225,12 +220,12 @@ async def has_child(ctx):
     await ctx.run_child("child@0")
 
 
-def test_a_child_is_as_cautious_as_its_parent():
+def test_a_child_asks_before_a_new_step_too():
     async def then(env, _):
         assert "do may replace charge" in (await env.client.why("w")).sentence
         await env.client.terminate("w")
 
-    script = rerun_with(has_child, as_child(debits), cautious=True, then=then)
+    script = rerun_with(has_child, as_child(debits), then=then)
 
     assert play(has_child, as_child(charges), script=script, lost={"charge a": 1}).ledger == ["charge a"]
 
@@ -243,6 +238,7 @@ async def apologizes(ctx):
         raise
 
 
+@without_answers()
 def test_an_apology_is_not_listed_by_any_later_rerun():
     async def then(env, _):
         assert await env.client.debts() == []
@@ -336,7 +332,7 @@ def test_one_of_three_kept_payments_is_named_as_undone(how, when):
             why = await run_command(env.memory, "why", "w")
             assert "loom rerun w --undone ID --keep charge" in why
             assert step in why
-        preview = (await env.client.rerun("w", undone=[step], keep=["charge"], cautious=True)).preview
+        preview = (await env.client.rerun("w", undone=[step], keep=["charge"])).preview
         assert [each.id for each in preview.undone] == [step]
 
     end = play(basket, script=script, down={f"ship {card}": MINUTE for card in "abc"})
@@ -429,8 +425,7 @@ MUTANTS = [
         "list_alike(command, ''))",
         partial(test_case, "second map"),
     ),
-    (Matcher.check_replacement, "not self._is_cautious", "True", partial(test_case, "carrier, advised")),
-    (Matcher.check_replacement, "not self._is_cautious", "False", partial(test_case, "carrier, plain")),
+    (Matcher.check_replacement, "old is None", "True", partial(test_case, "carrier, advised")),
     (Matcher.check_replacement, "_answers.allows", "_answers.has", partial(test_case, "carrier, advised")),
     (Matcher.check_replacement, "command.is_cleanup", "False", test_the_cleanup_of_a_cancel_does_not_ask),
     (
@@ -456,7 +451,6 @@ MUTANTS = [
         partial(test_one_of_three_kept_payments_is_named_as_undone, "undo", "at the question"),
     ),
     (Debts.describe_start, "self._is_past_final", "False", test_a_fork_spares_the_children_of_its_original),
-    (takes._rerun_child, "call.cautious", "False", test_a_child_is_as_cautious_as_its_parent),
     (
         Handover._needs_operator,
         "not in RUNNING",

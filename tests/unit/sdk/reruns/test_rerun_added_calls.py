@@ -11,6 +11,7 @@ from loom.worker.replay.reruns.answers import Answers
 from loom.worker.replay.reruns.matcher import Matcher
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk.reruns import call, fail, scenario, world
+from tests.fixtures.sdk.unanswered import without_answers
 
 
 def send_parcel(month: int, carrier: str = "post") -> None:
@@ -70,6 +71,7 @@ async def read_question(client):
 
 @pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize("function", [ship, make_ship("dhl")])
+@without_answers()
 def test_only_the_added_call_runs(function):
     """With one answer for all calls, the operator could only drop month 1, or double the others."""
     assert list_parcels(function, ["repeat", "keep"]) == ["ship 2", "ship 3", "ship 1"]
@@ -77,11 +79,13 @@ def test_only_the_added_call_runs(function):
         assert len(list_parcels(function, ["repeat", "keep"])) == 5
 
 
+@without_answers()
 def test_a_second_answer_repeats_the_old_calls():
     """The operator can still ask for that."""
     assert list_parcels(ship, ["repeat", "repeat"]) == ["ship 2", "ship 3", "ship 1", "ship 2", "ship 3"]
 
 
+@without_answers()
 def test_a_kept_closure_is_found_in_its_new_place():
     """Its visible arguments differ from those of all other calls."""
     assert list_parcels(make_ship("dhl"), ["keep"]) == ["ship 2", "ship 3"]
@@ -118,6 +122,7 @@ def list_parcels_with_once(**options):
 
 
 @pytest.mark.parametrize("new_keys", [False, True])
+@without_answers()
 def test_a_begun_call_with_once_still_needs_its_verdict(new_keys):
     """The answer about new arguments says nothing about a call that may have had its effect."""
     assert list_parcels_with_once(new_keys=new_keys) == ["ship 2", "ship 3", "ship 1"]

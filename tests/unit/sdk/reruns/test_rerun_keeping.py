@@ -21,6 +21,7 @@ from loom.worker.replay.result_cache import ResultCache
 from loom.worker.run.cache_hits import CacheHits
 from tests.fixtures.sdk.codecs import Compressed
 from tests.fixtures.sdk.reruns import ONCE, call, download, fail, ids, order, scenario, world
+from tests.fixtures.sdk.unanswered import without_answers
 
 code = {}  # what a deploy has changed
 
@@ -285,6 +286,7 @@ async def attempt(ctx):
     return await call("charge")
 
 
+@without_answers()
 @scenario(persistent, attempt, down=["charge"])
 async def test_failed_try_asks_if_a_later_one_has_completed(env, client):
     """The first try would charge again, under another key."""
@@ -320,6 +322,7 @@ async def month(ctx):
 @pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize(("answer", "closed", "closings"), [("keep", 12, 1), ("repeat", 14, 2)])
 @pytest.mark.parametrize("when", ["before", "after"])
+@without_answers()
 def test_step_behind_the_map_asks_despite_equal_arguments(answer, closed, closings, when):
     """I67: the question lasts longer than the timeout around it, and the workflow function notices nothing."""
 
@@ -423,6 +426,7 @@ async def test_outcome_kept_for_other_arguments_passes_to_the_next_rerun(env, cl
     assert count("farewell") == 1
 
 
+@without_answers()
 @scenario(month, down=["charge 1"])
 async def test_rerun_of_a_question_asks_again(env, client):
     """The old outcome is only in the cache of the blocked run."""
@@ -516,6 +520,7 @@ async def test_refunds_of_all_items_ask(env, client):
     assert (ids(preview.asks), ids(preview.again)) == (["0.1/refund/0", "0.4/refund/0"], ["0.4/call/0"])
 
 
+@without_answers()
 @scenario(order, down=["ship"])
 async def test_refund_is_listed_and_never_repeated(env, client):
     """With an explicit place it happens twice, unless it is named."""
@@ -541,6 +546,7 @@ async def hasty(ctx):
         refund(1)
 
 
+@without_answers()
 @scenario(hasty, down=["work"])
 async def test_step_that_nobody_awaits_asks_before_the_end(env, client):
     """The workflow function has returned by then."""
@@ -700,8 +706,7 @@ def test_step_under_a_new_patch_has_its_old_key(patch, start_at):
         code["patch"] = patch
 
         await client.rerun("x", start_at=start_at)
-        if patch == "same":  # the new step could be the old one with other arguments
-            await client.resume("x", repeat=[await read_question(env)])
+        await client.resume("x", repeat=[await read_question(env)])  # the new step could stand for the old one
 
         assert await client.result("x") == "charge"
         assert (len(world.calls), len({key for _, key in world.calls}), len(set(world.keys("charge")))) == (3, 2, 1)
@@ -851,6 +856,7 @@ MUTANTS = {
 
 @pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("name", MUTANTS)
+@without_answers()
 def test_mutant_is_noticed(name, monkeypatch):
     """Each guard has a test."""
     *patch, test = MUTANTS[name]

@@ -18,6 +18,7 @@ from loom.worker.replay.reruns.new_undos import NewUndos
 from tests.fixtures.mutants.patches import patch_function
 from tests.fixtures.mutants.rewriting import rewrite
 from tests.fixtures.sdk.bank import Bank, charge, deploy, do, pay, play, refund, sold_out
+from tests.fixtures.sdk.unanswered import without_answers
 
 
 def refund_by_hand(cards, refunded):
@@ -60,16 +61,19 @@ def rerun_with_undos(cards, refunded, answer, rules=REPLAY, **options):
 
 
 @pytest.mark.parametrize("rules", [REPLAY, 7], ids=["new", "old"])
+@without_answers()
 def test_a_new_undo_asks_before_a_second_refund(rules):
     assert rerun_with_undos("a", "a", "keep", rules) == "charge a, refund a"
     assert rerun_with_undos("a", "a", "repeat", rules) == "charge a, refund a, refund a"
 
 
 @pytest.mark.parametrize("rules", [REPLAY, 7], ids=["new", "old"])
+@without_answers()
 def test_a_kept_refund_only_stands_for_its_own_payment(rules):
     assert rerun_with_undos("ab", "a", "keep", rules) == "charge a, charge b, refund a, refund b"
 
 
+@without_answers()
 def test_a_kept_refund_with_other_arguments_stands_for_one_undo():
     assert rerun_with_undos("ab", ["last"], "keep") == "charge a, charge b, refund last, refund a"
 

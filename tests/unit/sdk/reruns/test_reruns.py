@@ -24,8 +24,10 @@ from tests.fixtures.sdk.reruns import (
     scenario,
     world,
 )
+from tests.fixtures.sdk.unanswered import without_answers
 
 
+@without_answers()
 @scenario(order, down=["ship"])
 async def test_rerun_starts_at_the_failed_step_with_its_old_key(env, client):
     """I67: the old log stays, and leaves the list of failed executions."""
@@ -45,6 +47,7 @@ async def test_rerun_starts_at_the_failed_step_with_its_old_key(env, client):
     assert [event.run async for event in client.events("x", all_runs=True)].count(1) == len(before)
 
 
+@without_answers()
 @scenario(order, down=["ship"])
 async def test_step_keeps_its_key_and_gets_all_attempts_in_each_rerun(env, client):
     """I67: a step that was only copied has its key, too. Later steps get new ones."""
@@ -64,6 +67,7 @@ async def test_step_keeps_its_key_and_gets_all_attempts_in_each_rerun(env, clien
     assert len(set(world.keys("ship"))) == 2
 
 
+@without_answers()
 @scenario(order, down=["ship"])
 async def test_new_keys_and_forks_share_no_key(env, client):
     """I67: nor does the rerun of a fork get a key of the original."""
@@ -81,6 +85,7 @@ async def test_new_keys_and_forks_share_no_key(env, client):
     assert len(set(world.keys("charge"))) == 2
 
 
+@without_answers()
 @scenario(order, down=["ship"])
 async def test_result_is_replaced_with_its_type(env, client):
     """A result for the failed step skips that step."""
@@ -94,6 +99,7 @@ async def test_result_is_replaced_with_its_type(env, client):
     assert len(world.keys("charge")) == 1
 
 
+@without_answers()
 @scenario(order, down=["ship"])
 async def test_result_of_the_wrong_type_never_reaches_the_workflow(env, client):
     """As the failure of its step, it would cause a second refund."""
@@ -215,6 +221,7 @@ async def serve_desk(env, client):
     world.down.clear()
 
 
+@without_answers()
 @scenario(desk, down=["main"])
 async def test_dry_replay_keeps_the_messages_replies_and_approvals_of_another_branch(env, client):
     """The defaults that a factory gave a message stay the same, too."""
@@ -230,6 +237,7 @@ async def test_dry_replay_keeps_the_messages_replies_and_approvals_of_another_br
 
 
 @pytest.mark.parametrize(("start_at", "key"), [("call", "go@2"), ("go", "go@2"), ("decision go", "go@2")])
+@without_answers()
 def test_messages_behind_the_cut_are_unread_and_approvals_are_asked_again(start_at, key):
     """I65: the question has a new key, also if it was asked before the cut."""
 

@@ -13,6 +13,7 @@ from loom.kernel.reruns.result_cache import CachePlanner
 from tests.fixtures.cli.in_process import run_command
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk.bank import DAY, HOUR, MINUTE, do, pay, play
+from tests.fixtures.sdk.unanswered import without_answers
 
 WARNING = "After items had failed, the old run completed"
 PROMISE = "Nothing that has completed happens a second time"
@@ -65,6 +66,7 @@ def count_payments(end):
 
 @pytest.mark.parametrize("in_child", [False, True])
 @pytest.mark.parametrize("when", ["at the question", "beforehand"])
+@without_answers()
 def test_keep_charges_each_item_of_a_second_pass_once(when, in_child):
     async def order(ctx):
         await sell_twice(ctx, in_child=in_child)
@@ -99,6 +101,7 @@ def test_a_second_pass_is_recognised_by_a_child_alone():
     assert count_payments(play(order, payment, script=script, down=OUTAGE)) == {"a": 1, "b": 1, "c": 1}
 
 
+@without_answers()
 def test_the_payments_of_a_later_page_raise_no_question():
     async def sell_one(ctx, card):
         async with ctx.saga():

@@ -141,7 +141,7 @@ def _print_end(output: Output, result: WaitResult, outcome: RawJson, traceback: 
             output.say(f"loom: {head.execution_id} completed, {failed}")
             output.hint(output.commands.format("show", head.execution_id), "lists the failed items")
             if not head.tally.is_dismissed:
-                rerun = output.commands.format("rerun", head.execution_id, cautious=True)
+                rerun = output.commands.format("rerun", head.execution_id)
                 output.hint(rerun, "previews a rerun of the failed items")
     elif result.last_event is not None:
         output.say(f"loom: {head.execution_id} {head.status}: {format_event(result.last_event)}")

@@ -17,6 +17,7 @@ from loom.kernel.model.heads import Head
 from loom.stores.memory import MemoryEventStore
 from loom.testing.histories import replay_events
 from loom.worker.event_loop.callbacks import in_callback
+from loom.worker.mistakes.findings import Mistake
 from loom.worker.registry import Workflow
 from loom.worker.run.warm_cache import WarmCache, WarmExecution
 from loom.worker.warm import Warm
@@ -45,7 +46,13 @@ class CheckedCache(WarmCache):
     async def check_rest(self) -> None:
         """Raise NonDeterminism if the log of an execution doesn't replay whose function hasn't returned here."""
         for incarnation in list(self._unchecked):
-            with suppress(Shredded):  # no worker will replay it
+            head = self._store.rows.head_of(incarnation)
+            if head is not None and head.display_status == "blocked":
+                # The replay would raise the mistake for which the execution has blocked, and that a test may expect.
+                expected: tuple[type[Exception], ...] = (Shredded, Mistake)
+            else:
+                expected = (Shredded,)  # no worker will replay it
+            with suppress(*expected):
                 await self.check_before_end(incarnation)
 
     async def check_before_end(self, incarnation: Incarnation) -> None:

@@ -1,7 +1,7 @@
 """Draw a signature or type, a value and a refactoring. The value keeps its meaning, or the execution blocks.
 
 The first letter of a name is its meaning, which a rename keeps. A harmless refactoring must not block.
-Two changes in one deploy may look like a rename, and `loom replay` must then report its guess.
+Two changes in one deploy may look like a rename, so a stored value blocks after any rename.
 """
 # ruff: noqa: D103 - the names say what is shown
 
@@ -49,7 +49,7 @@ def write_function(start, names, wait):
 def draw_input(random, old, kind, new):
     positional, keywords = draw_call(random, old)
     sources = ["@loom.workflow\n" + write_function("main(ctx, ", each, "await ctx.sleep(60)") for each in (old, new)]
-    may_block = not {*positional, *keywords} <= {*new} if kind == "remove" else kind == "shuffle" and bool(positional)
+    may_block = not {*positional, *keywords} <= {*new} or (kind == "shuffle" and bool(positional))
     return sources, write_call(positional, keywords), {name: name for name in positional + keywords}, may_block
 
 
@@ -92,7 +92,7 @@ def draw_enum(random, old, kind, new):
     report = f"{{each.name[0] for each in {'Kind(it)' if 'Flag' in base else '[Kind(it)]'}}}"
     classes = [f"class Kind({base}): {'; '.join(f'{name} = auto()' for name in names)}" for names in (old, new)]
     call = place[2].format(" | ".join(f"Kind.{name}" for name in sent))
-    may_block = kind != "rename" and any(name not in new or new.index(name) != old.index(name) for name in sent)
+    may_block = any(name not in new or new.index(name) != old.index(name) for name in sent)
     return [write_program(cls, place, report) for cls in classes], call, set(sent), may_block
 
 
@@ -100,7 +100,7 @@ def draw_tuple(random, old, kind, new):
     place, report = random.choice(PLACES), "{name[0]: value for name, value in it._asdict().items() if value}"
     classes = ["class Kind(NamedTuple): " + "; ".join(f"{name}: str = ''" for name in names) for names in (old, new)]
     sources, call = [write_program(cls, place, report) for cls in classes], f"Kind({write_call(old, [])})"
-    return sources, place[2].format(call), {name: name for name in old}, kind not in ("rename", "append")
+    return sources, place[2].format(call), {name: name for name in old}, kind != "append"
 
 
 def run(sources, call):

@@ -110,7 +110,8 @@ async def test_new_code_warns_if_the_result_does_not_fit_the_undo(env, caplog):
 
 
 @scene
-async def test_a_worker_warns_once_of_a_guessed_rename(env, caplog):
+async def test_a_worker_warns_once_of_a_guessed_rename_under_earlier_rules(env, caplog):
+    env.memory.rows.replay_rules = 12
     source = "@loom.workflow\nasync def mail(ctx, id, {0}=False): return {0}"
     started = [await env.client.start(load(source.format("notify")).mail, id, notify=True) for id in range(3)]
 

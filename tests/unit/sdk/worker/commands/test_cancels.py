@@ -470,7 +470,7 @@ def test_a_rerun_of_a_cancelled_parent_pays_once():
             await asyncio.sleep(10)
             await started.cancel()
             await env.until("p", "cancelled")
-            await env.client.rerun("p")
+            await env.client.rerun("p", keep=["note"])
             await env.until("p", "completed")
 
     run_virtually(scenario)

@@ -1,4 +1,4 @@
-"""A wait that has lost a race takes the next message. Loom warns early, lists the loss, and spares right programs."""
+"""Under the rules of 0.10.0, a loser keeps its message. Loom warns early, lists the loss, and spares right programs."""
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
@@ -24,12 +24,19 @@ from loom.worker.run import missed_messages
 from tests.fixtures.mutants.mutant import always_false, always_true, no_op
 from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk import races
+from tests.fixtures.sdk.last_rules import under_last_rules
 from tests.fixtures.sdk.missed_messages import watch
 from tests.fixtures.sdk.races import HANDLED, LATE, RIGHT, WRONG, handle, handle_or_remind, work
 from tests.fixtures.sdk.virtually import virtually
 
 WORKERS = {"cold": {"warm": None}, "warm": {}}
 EARLY = "this wait was abandoned but is still open"
+
+
+@pytest.fixture(autouse=True)
+def _rules_of_the_last_release():
+    with under_last_rules():
+        yield
 
 
 def take_warnings():
@@ -209,7 +216,7 @@ async def test_a_rerun_closes_the_entry_only_if_it_reads_the_message(env, start_
     await lose_one(env)
     await env.client.terminate("w")
 
-    await env.client.rerun("w", start_at=start_at)
+    await env.client.rerun("w", start_at=start_at, repeat=["work"])
     env.work(fixed_desk)
     await asyncio.sleep(300)
 
@@ -293,7 +300,7 @@ async def test_a_rerun_may_answer_a_request_whose_loss_was_dismissed(env):
     """I66: the caller must not hear that a request is lost while the new run is working on it."""
     await env.stop(await lose_and_dismiss_a_request(env))
     await env.client.terminate("w")
-    await env.client.rerun("w", start_at="0/work/0")
+    await env.client.rerun("w", start_at="0/work/0", repeat=["work"])
     env.work(slow_requests)
     await asyncio.sleep(5)
 
@@ -432,21 +439,21 @@ MUTANTS = [
     ),
     (
         UnreadMessages.watch,
-        "self.dropped.append(unread)",
+        "self._dropped.append(self._add(future.reading, can_pass_on=True))",
         "pass",
         test_fixed_code_lists_what_an_earlier_release_has_lost,
     ),
     (
         UnreadMessages.review,
-        "if is_running:",
-        "if True:",
+        "if not is_running:",
+        "if False:",
         of_late("returns_before_its_early_wait"),
     ),
-    (UnreadMessages.review, "if self._is_wanted(unread):", "if True:", of_late("ignores_a_late_cancel")),
-    (UnreadMessages.end, "is_lost = True", "is_lost = False", of_wrong("loser_at_continue_as_new")),
-    (UnreadMessages.end, "unread.reading.has_raced and ", "", of_late("returns_before_its_early_wait")),
-    (UnreadMessages.end, "unread.reading.has_raced and ", "False and ", of_wrong("loser_in_a_variable")),
-    (UnreadMessages._warn_of_older, " or older.is_unchecked", "", test_unchecked_code_gets_no_warning),
+    (UnreadMessages.review, "self._is_wanted(unread)", "True", of_late("ignores_a_late_cancel")),
+    (UnreadMessages._is_lost_at_end, 'how == "continued"', "False", of_wrong("loser_at_continue_as_new")),
+    (UnreadMessages._is_lost_at_end, "unread.reading.has_raced and ", "", of_late("returns_before_its_early_wait")),
+    (UnreadMessages._is_lost_at_end, "unread.reading.has_raced and ", "False and ", of_wrong("loser_in_a_variable")),
+    (UnreadMessages._check_open_losers, " or older.is_unchecked", "", test_unchecked_code_gets_no_warning),
     (missed_messages._add_debts, 'debt["was"] in (None, DebtState.MOVED)', "True", test_a_rerun_keeps_a_dismissal),
     (explaining._list_taken_in_vain, "DebtState.VOID", "None", of_late("ignores_a_late_cancel")),
     (

@@ -208,7 +208,8 @@ def test_steps_without_an_await_run_by_their_policies(options):
     assert play(order, down={"ship": MINUTE}, **options) == End("completed", ["mail", "ship"])
 
 
-def test_a_wait_of_the_ended_function_takes_no_message_from_the_next_run():
+@pytest.mark.parametrize("rules", [12, 13])
+def test_a_wait_of_the_ended_function_takes_no_message_from_the_next_run(rules):
     async def order(ctx, is_first=True):
         if is_first:
             ctx.receive("item")
@@ -220,7 +221,7 @@ def test_a_wait_of_the_ended_function_takes_no_message_from_the_next_run():
         await asyncio.sleep(10)
         await env.client.send("w", "item", "book")
 
-    assert play(order, script=script, down={"mail": MINUTE}) == End("completed", ["mail", "book"])
+    assert play(order, script=script, down={"mail": MINUTE}, rules=rules) == End("completed", ["mail", "book"])
 
 
 async def ship_later(ctx):
@@ -327,7 +328,8 @@ MUTANTS = {
     ),
     "waits go on": (
         mutate(Steps, "sort_out", "*waits, ", ""),
-        test_a_wait_of_the_ended_function_takes_no_message_from_the_next_run,
+        # Under later rules, the next run would get the message anyway.
+        partial(test_a_wait_of_the_ended_function_takes_no_message_from_the_next_run, 12),
     ),
     "errors are thrown": (
         mutate(Resumed, "throw", "self._is_of_awaited(error)", "False"),

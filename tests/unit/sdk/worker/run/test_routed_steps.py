@@ -623,7 +623,7 @@ async def three_steps(ctx):
         ({"keep": ["forget"]}, "AB", ["b"]),
         ({"keep": ["forget"], "code": DryReplay(make(three_steps))}, "AB", ["b"]),
         ({"keep": ["forget"], "results": {"0/train/1": "X"}}, "AX", []),
-        ({"start_at": "train"}, "AB", ["a", "b", "forget c"]),
+        ({"start_at": "train", "repeat": ["forget"]}, "AB", ["a", "b", "forget c"]),
         ({"keep": ["forget"], "new_id": "fork"}, "AB", ["b"]),
     ],
 )
@@ -663,7 +663,7 @@ async def test_a_rerun_starts_at_a_step_whose_child_an_operator_has_ended(env, v
     await getattr(env.client, verb)((await list_children(env))[0].child.execution_id)
     await env.until("job", "failed", "completed")
 
-    rerun = await env.client.rerun("job")
+    rerun = await env.client.rerun("job", keep=["note"])
 
     assert [each.name for each in rerun.preview.after_failure] == ["note"]
     assert await env.client.result("job") == "A"

@@ -136,7 +136,7 @@ MUTANTS = {
         "not self.cancels.deferred",
         "True",
     ),
-    undos_keep_their_room_without_a_map: (Run, "_work", " or debts.has_undos:", ":"),
+    undos_keep_their_room_without_a_map: (Run, "_work", " or debts.has_undos", ""),
     progress_in_the_log_ends_although_the_code_has_no_map_any_more: (Maps, "observe", "= True", "= self.is_used"),
 }
 

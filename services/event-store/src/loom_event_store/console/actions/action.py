@@ -34,7 +34,7 @@ class Seen:
     """A run as a page has shown it. `seq`: its park for a resume, and its last event for a rerun.
 
     `undone`: the step that the reader has chosen for a rerun. `asks`: the names that they may keep or repeat.
-    `force`: the page has warned of a successor. `cautious`: the page has previewed a cautious rerun.
+    `force`: the page has warned of a successor.
     `step`: the step at which a rerun starts, whose result it replaces, or which alone is undone.
     """
 
@@ -46,7 +46,6 @@ class Seen:
     undone: tuple[str, ...] = ()
     asks: tuple[str, ...] = ()
     force: bool = False
-    cautious: bool = False
     step: str | None = None
 
 

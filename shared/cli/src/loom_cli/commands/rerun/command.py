@@ -8,6 +8,7 @@ from dataclasses import replace
 
 from loom.client.reruns import Planned, Planner, Wish, apply_plan, why_plan_handled
 from loom.errors import Invalid
+from loom.kernel.calls import PastEffect
 from loom.kernel.reruns.text import EFFECT_COLUMNS, list_effects, summarize
 from loom.reruns import DryReplay
 from loom.stores.event_store import EventStore
@@ -21,14 +22,14 @@ from loom_cli.frame.values import open_values
 from loom_cli.loading.modules import NoTarget
 from loom_cli.loading.targets import Targets, declare_codec, format_file_error, load_codec
 
-_FOR_ONE = {"start_at": "--from", "new_id": "--as", "result": "--result", "undone": "--undone"}
+_FOR_ONE = {"start_at": "--from", "new_id": "--as", "result": "--result"}
 _FOR_MANY = {"workflow": "--workflow", "cause": "--cause", "since": "--since"}
 _FOR_PLANNING = {
-    "cautious": "--cautious",
     "code": "--code",
     "new_keys": "--new-keys",
     "keep": "--keep",
     "repeat": "--repeat",
+    "undone": "--undone",
     "with_children": "--with-children",
     "with_parent": "--with-parent",
     "plan": "--plan",
@@ -39,7 +40,6 @@ def _declare(parser: ArgumentParser) -> None:
     add = parser.add_argument
     add("execution", metavar="ID", nargs="?", help="execution ID")
     add("-y", "--yes", action="store_true", help="apply the rerun (default: only preview)")
-    add("--cautious", action="store_true", help="also ask before a new step that may replace an old step")
     add(
         "--from",
         dest="start_at",
@@ -117,7 +117,6 @@ def _make_planner(store: EventStore, args: Namespace, output: Output) -> Planner
         values=open_values(store, args.namespace, load_codec(args.codec, output.warn)),
         code=_load_code(args.code, output) if args.code else None,
         new_keys=args.new_keys,
-        cautious=args.cautious,
         with_children=args.with_children,
         with_parent=args.with_parent,
         keep=tuple(args.keep or ()),
@@ -147,11 +146,15 @@ def _format_preview(planned: Planned, handled: str | None) -> Iterator[Block]:
 
 def _advise(plan: Sequence[Planned], args: Namespace, output: Output) -> None:
     preview = plan[-1].preview
-    if any(each.child is None for each in preview.after_failure) and not args.undone and not args.start_at:
+    unanswered = [each for planned in plan for each in planned.preview.unanswered]
+    if any(each.child is None for each in preview.unanswered):
         output.say("to repeat a step that was undone, add --undone STEP")
     if any(each.child for each in preview.after_failure):
         output.say("to repeat a step that a child has undone, first rerun that child with --undone STEP")
-    if preview.asks:
+    if unanswered:
+        output.say("for each later step that has reversed nothing, add --keep NAME or --repeat NAME")
+        _suggest_answers(unanswered, args, output)
+    elif preview.asks:
         output.say("to answer now, add --keep NAME or --repeat NAME")
     others = (each for each in preview.twice if each.id != plan[-1].result.start_at)
     if args.start_at and not args.new_id and any(each.type == "child" for each in others):
@@ -159,12 +162,32 @@ def _advise(plan: Sequence[Planned], args: Namespace, output: Output) -> None:
     output.say("this is a preview, and nothing has changed; add --yes to apply it")
 
 
+def _suggest_answers(unanswered: Sequence[PastEffect], args: Namespace, output: Output) -> None:
+    """Print this command with the missing answers. None has --yes, so each shows its own preview first."""
+    if args.result or args.code:  # the command wouldn't have the text that the operator has typed
+        return
+    names = tuple(dict.fromkeys(each.name for each in unanswered))
+    undone, keep, repeat = (tuple(given or ()) for given in (args.undone, args.keep, args.repeat))
+    options = {"from": args.start_at, "as": args.new_id, "undone": undone, "keep": keep, "repeat": repeat}
+    options |= {name: getattr(args, name) for name in ("new_keys", "with_children", "with_parent", "codec")}
+
+    def suggest(why: str, **answer: tuple[str, ...]) -> None:
+        output.hint(output.commands.format("rerun", args.execution, **options | answer), why)
+
+    if any(each.child is None for each in unanswered):
+        suggest("if STEP was reversed, as a charge is by a refund", undone=(*undone, "STEP"))
+    suggest("if nothing was reversed, and the old results are still right", keep=keep + names)
+    suggest("if nothing was reversed, and that work must happen again", repeat=repeat + names)
+
+
 DETAILS = """The execution may also be cancelled, blocked or completed. Without --yes you get a preview.
 
-The new run keeps the work that has completed, and failed children go on from their own logs. If a result may depend on
-the failure, the new run blocks until you answer with --keep or --repeat. With --from, everything after the restart
-point repeats without a question.
+The new run keeps the work that has completed, and failed children go on from their own logs. With --from, everything
+after the restart point runs again.
 
-If a deploy has replaced a step, the new step would do the work a second time. With --cautious, the new run asks first.
-In any case, a new run that completes lists the old effects that it hasn't called."""
+Each step that completed after the failure needs an answer first. If it has reversed another step, as a refund does,
+name that other step with --undone. Otherwise pass --keep or --repeat. With --failed, an answer counts for all
+executions, and --undone for those that still lack an answer.
+
+If a deploy has replaced a step, the new step would do the work a second time, so the new run asks first."""
 COMMAND = Command("rerun", _declare, _rerun, details=DETAILS)

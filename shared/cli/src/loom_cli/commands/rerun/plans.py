@@ -35,6 +35,34 @@ class PlanFile:
     reruns: tuple[tuple[Planned, ...], ...]
 
 
+class _Reversals:
+    """Applies --undone to the executions that have later work without an answer. The others must not pay again."""
+
+    def __init__(self, undone: tuple[str, ...]) -> None:
+        self._undone = undone
+        self._examples: dict[str, str] = {}  # an execution for each combination of such work
+
+    async def plan(self, planner: Planner, execution_id: str) -> Family:
+        family = await planner.plan(execution_id, Wish())
+        own = (each for each in family[-1].preview.unanswered if each.child is None)
+        names = sorted({each.name for each in own})
+        if not names or not self._undone:
+            return family
+        family = await planner.plan(execution_id, Wish(undone=self._undone))
+        self._examples.setdefault(" and ".join(names), execution_id)
+        return family
+
+    def check_alike(self) -> None:
+        """Raise Invalid if the answer for a refund would also charge those again who only got an apology."""
+        if len(self._examples) > 1:
+            (names, one), (other_names, other), *_ = self._examples.items()
+            raise Invalid(
+                f"nothing was rerun, because --undone can't answer for both {one}, which completed {names} after its "
+                f"failure, and {other}, which completed {other_names}: add --keep or --repeat for each step that has "
+                "reversed nothing, or choose fewer executions with --workflow or --cause"
+            )
+
+
 def write_plan(path: str, families: Sequence[Family], output: Output) -> None:
     """Write the file for --apply. Raises Invalid."""
     write_file(path, encode({"reruns": families}))
@@ -55,6 +83,7 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
     heads = await _list_failed(planner.store, args, output)
     families: list[Family] = []
     planned: set[str] = set()
+    reversals = _Reversals(tuple(args.undone or ()))
     exit = Exit.COMPLETED
     with measure_progress(output, "planning") as meter:
         for done, head in enumerate(heads):
@@ -63,7 +92,7 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
                 output.say(f"{head.execution_id} is left out: a later run has its ID, so it can only be forked")
                 continue
             try:
-                family = await _plan_next(planner, head, planned)
+                family = await _plan_next(planner, head, planned, reversals)
             except Forbidden:
                 raise
             except (Invalid, Refused, Shredded) as error:
@@ -83,6 +112,7 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
                 if expired := each.preview.expired:
                     output.say(f"{each.call.execution_id}: the key of {format_names(expired)} may have expired")
 
+    reversals.check_alike()
     await planner.check_names(each for family in families for each in family)
     if args.plan is not None:
         write_plan(args.plan, families, output)
@@ -96,9 +126,9 @@ async def rerun_failed(planner: Planner, args: Namespace, output: Output) -> Exi
     return exit
 
 
-async def _plan_next(planner: Planner, head: Head, planned: set[str]) -> Family:
+async def _plan_next(planner: Planner, head: Head, planned: set[str], reversals: _Reversals) -> Family:
     """Return the reruns for this execution, or none if the plan has it as a relative. Raises Invalid or Refused."""
-    family = [] if head.execution_id in planned else await planner.plan(head.execution_id, Wish())
+    family = [] if head.execution_id in planned else await reversals.plan(planner, head.execution_id)
     if twice := planned.intersection(each.call.execution_id for each in family):
         raise Invalid(f"the plan already reruns its relative {min(twice)}: rerun this execution afterwards")
     return family

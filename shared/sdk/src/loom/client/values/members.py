@@ -77,12 +77,34 @@ def list_bare_members(value: Any, expected: Expected) -> Iterator[tuple[type[Enu
 
 
 class StoredNames:
-    """Compares the names beside one value with today's classes. `is_secret`: errors must not name a member."""
+    """Compares the names beside one value with today's classes. `is_secret`: errors must not name a member.
 
-    def __init__(self, names: Names, *, is_secret: bool = False) -> None:
+    `keeps_meanings` is as in `Converter`.
+    """
+
+    def __init__(self, names: Names, *, is_secret: bool = False, keeps_meanings: bool = False) -> None:
         self._enums, self._tuples = names.get("enums", {}), names.get("tuples", {})
         self._is_secret = is_secret
+        self._keeps_meanings = keeps_meanings
         self._fitting: set[tuple[str, type[Any]]] = set()
+
+    def locate_enum(self, sent_as: str) -> type[Enum] | None:
+        """Return the class for an enum's member that no annotation names. Its bare value would equal no member.
+
+        Raises MeaningChanged if the receiver may have the class, but Loom can't find it.
+        """
+        if not self._keeps_meanings or sent_as not in self._enums:
+            return None
+        for cls in list_loaded(sent_as):
+            if issubclass(cls, Enum):
+                return cls
+        module, _, name = sent_as.partition(":")
+        if module not in sys.modules:  # only the sender has the class, so nothing here compares with its members
+            return None
+        raise MeaningChanged(
+            f"it has a member of {name}, which would arrive as its bare value because no annotation names that enum: "
+            "add the annotation, and resume"
+        )
 
     def check(self, sent_as: str, chosen: type[Any] | None, expected: Expected) -> None:
         """Raise MeaningChanged if the receiver would misread a value of the class `sent_as`.
@@ -105,7 +127,7 @@ class StoredNames:
         if (sent_as, cls) in self._fitting:
             return
         if sent_as in self._tuples and _list_fields(cls):
-            _check_fields(cls, self._tuples[sent_as])
+            _check_fields(cls, self._tuples[sent_as], guesses_renames=not self._keeps_meanings)
         if sent_as in self._enums and issubclass(cls, Enum) and (name := _locate_changed(cls, self._enums[sent_as])):
             member = "a member" if self._is_secret else f"{name} = {self._enums[sent_as]['sent'][name]!r}"
             raise MeaningChanged(
@@ -114,9 +136,22 @@ class StoredNames:
             )
         if sent_as in self._enums and issubclass(cls, Enum):
             members = self._enums[sent_as]
+            if self._keeps_meanings:
+                self._check_not_replaced(cls, members["sent"])
             # Among its neighbours, a warning doesn't give away which member a coded value has.
             _warn_of_renamed(cls, members["near"] | members["sent"] if self._is_secret else members["sent"])
         self._fitting.add((sent_as, cls))
+
+    def _check_not_replaced(self, cls: type[Enum], sent: Mapping[str, int | str]) -> None:
+        """Raise MeaningChanged if the number of a member that is gone has a new name. A text carries its meaning."""
+        numbers = _read_values(cls).values()
+        for name, value in sent.items():
+            if name not in cls.__members__ and isinstance(value, int) and value in numbers:
+                member = "a stored member" if self._is_secret else f"{name} = {value}"
+                raise MeaningChanged(
+                    f"{cls.__name__} no longer has {member}, and another name has its number: restore the old member, "
+                    "as an alias if both mean the same"
+                )
 
 
 def _locate_changed(cls: type[Enum], members: Members) -> str | None:
@@ -143,16 +178,16 @@ def _is_read_as(cls: type[Enum], value: int | str, name: str) -> bool:
     return False
 
 
-def _check_fields(cls: type[Any], before: list[str]) -> None:
-    """Code also reads a tuple by position, so a field may only be renamed or added at the end."""
+def _check_fields(cls: type[Any], before: list[str], *, guesses_renames: bool) -> None:
+    """Code also reads a tuple by position, so a field may only be added at the end."""
     old, new = Parameters(", ".join(before)), Parameters(", ".join(_list_fields(cls)))
     with suppress(MeaningChanged):
-        positions = follow_names(old, new, range(len(before)), ())
+        positions = follow_names(old, new, range(len(before)), (), guesses_renames=guesses_renames)
         if all(key == position for key, position in positions.items()):
             warn_of_renames(cls.__name__, old, new, positions)
             return
     raise MeaningChanged(
-        f"the fields of {cls.__name__} have moved: restore their old order, and add new fields at the end. "
+        f"the fields of {cls.__name__} have moved: restore their old names and order, and add new fields at the end. "
         f"({old.text}) has become ({new.text})"
     )
 

@@ -21,7 +21,7 @@ Key = int | str
 Arguments = tuple[list[Any], dict[str, Any]]
 
 _VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
-_ADVICE = "restore the old parameters and put the change into a new version, or correct wrong names with unused ones"
+_ADVICE = "restore the old parameters, and add new ones with defaults or put the change into a new version"
 
 
 class MeaningChanged(UnsupportedValue):
@@ -93,7 +93,8 @@ class Binding:
     """The way of stored arguments into a call. `names` has the parameter of each key.
 
     `sent_to`: the parameters that the sender knew, or None if the keys count as they are. `keywords`: the arguments
-    that the sender has named. Raises MeaningChanged, and TypeError if the arguments don't match the signature.
+    that the sender has named. `guesses_renames` is as in `follow_names`. Raises MeaningChanged, and TypeError if the
+    arguments don't match the signature.
     """
 
     def __init__(
@@ -104,6 +105,7 @@ class Binding:
         keywords: Collection[str],
         *,
         has_context: bool,
+        guesses_renames: bool = False,
     ) -> None:
         whole = read_signature(function)
         signature = _drop_context(whole) if has_context else whole
@@ -111,7 +113,7 @@ class Binding:
         self._positions = {key: key for key in keys}
         self._defaults: dict[Key, Any] = {}  # of the parameters that the arguments skip
         if sent_to is not None and sent_to != now.text:
-            positions = follow_names(Parameters(sent_to), now, keys, keywords)
+            positions = follow_names(Parameters(sent_to), now, keys, keywords, guesses_renames=guesses_renames)
             warn_of_renames(getattr(function, "__name__", "a step"), Parameters(sent_to), now, positions)
             if any(positions[key] != now.prefer_index(key) for key in keys):
                 self._positions, self._defaults = positions, _fill_gaps(signature, positions.values())
@@ -144,11 +146,17 @@ def _fill_gaps(signature: Signature, positions: Collection[Key]) -> dict[Key, An
     return {index: each.default for index, each in gaps.items()}
 
 
-def follow_names(old: Parameters, new: Parameters, keys: Iterable[Key], keywords: Collection[str]) -> dict[Key, Key]:
-    """Return the new position of each argument, as an index if there is one. Raises MeaningChanged if unsure."""
+def follow_names(
+    old: Parameters, new: Parameters, keys: Iterable[Key], keywords: Collection[str], *, guesses_renames: bool
+) -> dict[Key, Key]:
+    """Return the new position of each argument, as an index if there is one. Raises MeaningChanged if unsure.
+
+    `guesses_renames`: a new name in the place of a removed one gets its argument. That isn't safe for a value that
+    reaches a workflow, where `notify=True` would become `dry_run=True`.
+    """
     positions: dict[Key, Key] = {}
     for key in keys:
-        position = _locate_position(old, new, key, keywords)
+        position = _locate_position(old, new, key, keywords, guesses_renames=guesses_renames)
         if position is None and old.locate_name(key) not in (None, *new.names) and set(new.names) < set(old.names):
             # The sender has only known further parameters. It is mostly newer, and old code would be the wrong cure.
             raise MeaningChanged(
@@ -173,7 +181,9 @@ def warn_of_renames(owner: str, old: Parameters, new: Parameters, positions: Map
             warn_of_rename(owner, was, now)
 
 
-def _locate_position(old: Parameters, new: Parameters, key: Key, keywords: Collection[str]) -> Key | None:
+def _locate_position(
+    old: Parameters, new: Parameters, key: Key, keywords: Collection[str], *, guesses_renames: bool
+) -> Key | None:
     name, before = old.locate_name(key), old.prefer_index(key)
     if name in new.names:
         position = new.positional.index(name) if name in new.positional else name
@@ -182,7 +192,7 @@ def _locate_position(old: Parameters, new: Parameters, key: Key, keywords: Colle
         return new.prefer_index(before) if new.takes_any_keyword or before in new.by_keyword else None
     if name is None and old.rest == new.rest is not None:
         return before - len(old.positional) + len(new.positional)
-    if _is_renamed(old, new, before) and (isinstance(key, int) or new.locate_name(before)):
+    if guesses_renames and _is_renamed(old, new, before) and (isinstance(key, int) or new.locate_name(before)):
         return before
     return name if name in keywords and new.takes_any_keyword else None
 

@@ -46,6 +46,7 @@ from loom.client.values.records import (
 from loom.client.values.sameness import is_same
 from loom.client.values.standard import CONTAINERS, SCALARS, SECRETS, Container
 from loom.errors import UnsupportedValue
+from loom.ids import DecimalString
 
 logger = logging.getLogger("loom.client.payloads")
 
@@ -170,6 +171,8 @@ class Restorer:
         names, is_record = note.get("class", []), "record" in note
         cls = expected.choose_class(names, is_model=is_record, is_lost="lost" in note)
         if cls is None and expected.is_open:
+            if self._names and (enum := self._names.locate_enum(names[0])):
+                return enum
             self.unannotated.add(names[0].partition(":")[2])
             return self._classes.get(names[0]) if is_record or "lost" not in note else None
         if cls is None and is_record:
@@ -483,7 +486,7 @@ def _build_other(cls: type[Any], base: Any) -> Any:
         return cls(base.get_secret_value())
     if hasattr(cls, "_fields"):
         return cls(*base)
-    adapter = None if issubclass(cls, Enum) else locate_adapter(cls)
+    adapter = None if issubclass(cls, Enum | DecimalString) else locate_adapter(cls)
     return cls(base) if adapter is None else adapter.validate_python(base)
 
 

@@ -54,7 +54,7 @@ class OldChild:
     repeat_names: tuple[str, ...] = ()
     """The options for the child's rerun."""
     cautious: bool = False
-    """The options for the child's rerun."""
+    """Ignored. Workers of 0.10.0 send it."""
 
 
 @strict_dataclass

@@ -71,5 +71,7 @@ class ContinueAsNew(Call[Continued]):
     """
     ignore_outcomes: tuple[str, ...] = ()
     """Keys of children whose outcome is not needed any more."""
+    unread: tuple[str, ...] = ()
+    """Ids of messages that this link has consumed, but not read. The next link inherits them as unread ones."""
     set_meta: NewMeta | None = None
     """A new meta, which is stored in the same transaction."""

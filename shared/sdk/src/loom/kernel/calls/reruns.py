@@ -93,8 +93,8 @@ class RerunPreview:
     """The number of failed items of maps that run again, including the items of `parts`."""
     expired: tuple[PastEffect, ...] = ()
     """The steps that got no answer over 23 hours ago, so that their services may have forgotten the keys."""
-    condition: str = ""
-    """What the code must do so that nothing happens twice, in words. Empty for a `cautious` rerun."""
+    unanswered: tuple[PastEffect, ...] = ()
+    """The work that completed after the failure, and has no answer yet. The rerun is refused unless this is empty."""
     lost_items: tuple[str, ...] | None = None
     """The `notes` that are about failed items which won't run again."""
 
@@ -198,7 +198,7 @@ class Rerun(Call[RerunResult]):
     reversed if you name them.
     """
     cautious: bool = False
-    """Also ask before a step or child with a new name, if it may replace an old one that no call has claimed."""
+    """Ignored. Clients of 0.10.0 send it, and so do the plans that they have written."""
 
 
 def may_rerun(call: object) -> bool:

@@ -13,11 +13,14 @@ from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.routed_steps import read_route
+from loom.kernel.model.tallies import count_failed, count_unsettled
 from loom.kernel.reruns.copies import list_keys
-from loom.kernel.reruns.cuts import locate_failure
+from loom.kernel.reruns.cuts import locate_failed_item, locate_failure
 from loom.kernel.reruns.effects import Effects
 from loom.kernel.reruns.entries import Entry, read_entries
+from loom.kernel.reruns.failed_items import read_marked
 from loom.kernel.reruns.key_ages import date_unanswered, list_expired
+from loom.kernel.reruns.later_work import list_later_work
 from loom.kernel.reruns.previews import list_after_failure, list_undone_steps
 from loom.kernel.store.digests import chain_id
 from loom.kernel.store.view import View
@@ -34,11 +37,13 @@ class Aftermath:
 
     It reads at most `runs_left` logs with `bytes_left` together. `is_partial`: there are more. With `now`,
     `list_effects` also collects the `expired` steps, which would run again with a key that is too old.
+    `with_parts`: also read the completed runs whose failed items a rerun repeats.
     """
 
     runs_left: int
     bytes_left: int
     now: Instant | None = None
+    with_parts: bool = False
     is_partial: bool = False
     expired: list[PastEffect] = field(default_factory=list)
     _runs: dict[str, tuple[Head, list[Event], list[Edge]]] = field(default_factory=dict)
@@ -47,7 +52,8 @@ class Aftermath:
         """Read the runs among these heads, generation by generation. Parse nothing, because Postgres begins again."""
         chosen: list[Head] = []
         for head in filter(None, heads):
-            if _has_stopped(head) and self._has_room(head, depth):
+            is_part = self.with_parts and head.status is Status.COMPLETED and count_unsettled(head.tally) > 0
+            if (is_part or _has_stopped(head)) and self._has_room(head, depth):
                 chosen.append(head)
         if not chosen:
             return self
@@ -56,7 +62,7 @@ class Aftermath:
         edges = view.whole_edges(rows)
         names: list[ExecutionId] = []
         for head in chosen:
-            below = [edge for edge in edges.get(head.row_id, ()) if edge.status != "completed"]
+            below = [edge for edge in edges.get(head.row_id, ()) if self._may_be_rerun(edge)]
             below = [edge for edge in below if not read_route(edge.child_key)]
             self._runs[head.execution_id] = head, logs.get(head.row_id, []), below
             names += (chain_id(edge.child) for edge in below)
@@ -66,6 +72,9 @@ class Aftermath:
         # An execution that was only attached belongs to somebody else, and isn't rerun.
         children = [head for head in filter(None, found.values()) if head.parent_key]
         return self.read(view, children, depth - 1)
+
+    def _may_be_rerun(self, edge: Edge) -> bool:
+        return edge.status != "completed" or (self.with_parts and count_failed(edge.tally) > 0)
 
     def _has_room(self, head: Head, depth: int) -> bool:
         if depth == 0 or self.runs_left == 0 or head.log_bytes > self.bytes_left:
@@ -84,6 +93,23 @@ class Aftermath:
                     effects, children = self._examine(head, events, edges)
                     yield from (each if id == own else replace(each, child=head.execution_id) for each in effects)
                     yield from self.list_effects(children)
+
+    def list_later_work(self, ids: Iterable[str]) -> Iterator[PastEffect]:
+        """Yield the work of these runs and their descendants for which their reruns need an answer, once."""
+        for id in ids:
+            if id not in self._runs:
+                continue
+            head, events, edges = self._runs.pop(id)
+            if len(events) != head.last_seq:  # the audit reports it
+                continue
+            with suppress(IllegalTransition):  # the log of another engine
+                log = read_entries(events) if head.tally is None else read_marked(head, events)
+                cut = locate_failure(head, log, Effects(log)) or len(log)
+                if item := locate_failed_item(log, cut):
+                    cut = item.seq
+                yield from (replace(each, child=head.execution_id) for each in list_later_work(head, log, cut))
+                again = (edge for edge in edges if edge.consumed_at_seq is None or edge.consumed_at_seq >= cut)
+                yield from self.list_later_work(chain_id(edge.child) for edge in again)
 
     def _examine(
         self, head: Head, events: list[Event], edges: Sequence[Edge]

@@ -142,10 +142,9 @@ def _rerun_child(
         new_keys=call.new_keys,
         keep_names=call.keep_names,
         repeat_names=call.repeat_names,
-        cautious=call.cautious,
     )
     origin = read_start(view.event(parent.row_id, Sequence(1))).get("rerun") if is_fork else None
-    change = rerun(view, wish, tx, is_for_heir=origin is not None and origin.get("heir", False))
+    change = rerun(view, wish, tx, is_for_heir=origin is not None and origin.get("heir", False), is_for_parent=True)
     new = change.answer.execution
 
     def adopt(head: Head) -> WriteHead:

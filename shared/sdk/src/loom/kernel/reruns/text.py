@@ -11,6 +11,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.command_ids import name_in
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.reruns.entries import KEYED
+from loom.kernel.text.commands import quote_for_any_shell
 from loom.kernel.text.events import shorten
 from loom.kernel.text.tallies import IF_RECOVERED
 
@@ -85,6 +86,33 @@ def summarize(preview: c.RerunPreview) -> Iterator[tuple[str, str]]:
     yield from (("note", _make_sentence(note)) for note in preview.notes)
 
 
+def explain_unanswered(unanswered: _Effects) -> str:
+    """Return the sentences that say why a rerun is refused, and which answers it needs."""
+    sentences = []
+    own = _list_names(each for each in unanswered if each.child is None)
+    if own:
+        sentences.append(f"It completed {_join(own)} after its failure, and each such step needs an answer.")
+        sentences.append("If one has reversed a step, as a refund reverses a charge, add --undone with that step.")
+    theirs = [each for each in unanswered if each.child is not None]
+    if theirs:
+        command = f"loom rerun {quote_for_any_shell(str(theirs[0].child))} --undone STEP"
+        sentences.append(f"Children completed {_join(_list_names(theirs))} after their failure.")
+        sentences.append(f"If that has reversed a step, first rerun each such child: `{command}`.")
+    name = quote_for_any_shell(name_effect(unanswered[0]))
+    sentences.append("If one has done the failed work in another way, don't rerun, or that work happens twice.")
+    sentences.append(f"For any other, keep its result or run it again, as with --keep {name} or --repeat {name}")
+    return " ".join(sentences)
+
+
+def _describe_unanswered(unanswered: _Effects) -> str:
+    names = _join(list(dict.fromkeys(map(_name_in_sentence, unanswered))))
+    return f"Loom refuses the rerun until you have answered for {names}: undone, keep or repeat?"
+
+
+def _list_names(effects: Iterable[c.PastEffect]) -> list[str]:
+    return list(dict.fromkeys(map(name_effect, effects)))
+
+
 def _make_sentence(text: str) -> str:
     return f"{text[:1].upper()}{text[1:]}."
 
@@ -144,9 +172,11 @@ def _describe_repeats(previews: Sequence[c.RerunPreview], *, is_handled: bool = 
         other = " else" if again or later else ""
         unless = " unless you say so" if asks else ""
         yield "twice", f"Nothing{other} that has completed happens a second time{unless}."
-        if previews and previews[0].condition:
-            yield "but", previews[0].condition
-    if asks:
+    unanswered = [each for preview in previews for each in preview.unanswered]
+    if unanswered:
+        yield "answer", _describe_unanswered(unanswered)
+    answered_first = {each.name for each in unanswered}
+    if asks := [each for each in asks if each.name not in answered_first]:
         yield "asks", f"If the workflow gets to {format_names(asks)}, the run blocks and asks: keep or repeat?"
 
 

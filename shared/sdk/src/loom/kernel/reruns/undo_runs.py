@@ -42,7 +42,6 @@ OF_RERUNS = (
     "repeat_names",
     "undone",
     "guarded",
-    "cautious",
 )
 _NOT_COPIED = (K.EXECUTION_CANCEL_REQUESTED, K.EXECUTION_DEBOUNCED, "")  # the last is of a routed step's child
 

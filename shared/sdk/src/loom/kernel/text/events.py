@@ -244,6 +244,8 @@ def _format_step_started(form: payloads.StepStarted) -> str:
 def _format_step_completed(form: payloads.StepCompleted) -> str:
     if form.get("type") == map_progress.TYPE:
         return "; ".join(f"map of {name}: {done} of {total}" for name, done, total in form["maps"]) or "map finished"
+    if form.get("type") == payloads.PASSED_ON:
+        return f"{form['command']}: gets the message {form['message_id']}, which an earlier wait had taken"
     if form.get("type") == "saga":
         return f"{form['command']}: the block's undos have ended"
     replaced = " (replaced in a rerun)" if "replaced" in form else " (kept in a rerun)" if "kept" in form else ""

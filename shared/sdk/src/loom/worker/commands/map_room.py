@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Protocol
 
@@ -71,6 +72,18 @@ class Room:
         changed, self._changed = self._changed, {}
         errors = (_judge(*each, left) for each in changed.items())
         return next(filter(None, errors), None)
+
+
+def locate_overfull_calls(types: Sequence[str], left: int) -> MapTooLarge | None:
+    """Return an error if calls of these types, which would all begin at once, need more than `left` events."""
+    counts = [_EVENTS[each] for each in types if _EVENTS.get(each)]
+    if len(counts) < 2 or sum(counts) <= left:
+        return None
+    return MapTooLarge(
+        f"the group of {len(counts):,} concurrent calls",
+        f"needs at least {sum(counts):,} more events, but the event log has room for {max(left, 0):,}, and "
+        f"{NO_ITEM_BEGUN}: change the code, so that each of several children makes a part of the calls",
+    )
 
 
 def _judge(progress: MapProgress, use: _Use, left: int) -> MapTooLarge | None:

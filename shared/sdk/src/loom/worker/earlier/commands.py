@@ -28,6 +28,11 @@ class EarlierCommands(Commands):
         assert isinstance(command.request, LoggedRequest | Emit | Announce)
         command.digest = digest_value(command.request.digested)
 
+    def list_unbegun_types(self) -> list[str]:
+        if self._rules.is_safe_by_default:
+            return super().list_unbegun_types()
+        return []
+
     def _make_fingerprint(self, request: Request, compared: dict[str, Any]) -> Fingerprint:
         if self._rules.follows_names:
             return super()._make_fingerprint(request, compared)

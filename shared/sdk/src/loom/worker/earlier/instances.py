@@ -16,6 +16,7 @@ from loom.worker.commands.debts import Debts
 from loom.worker.earlier.commands import EarlierCancels, EarlierCommands
 from loom.worker.earlier.context import EarlierContext, EarlierState
 from loom.worker.earlier.loop import EarlierLoop
+from loom.worker.earlier.messages import ListedMessages
 from loom.worker.earlier.undos import UnloggedDebts
 from loom.worker.earlier.untyped_values import UnrecordedDefaults, UntypedConverter
 from loom.worker.earlier.values import EarlierConverter
@@ -26,6 +27,7 @@ from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.replay.leftovers import Leftovers
 from loom.worker.replay.parts import Parts
 from loom.worker.replay.reruns.matcher import Matcher
+from loom.worker.replay.unread_messages import UnreadMessages
 
 
 def make_instance(workflow: Workflow[..., Any], head: Head, *, has_codec: bool = True) -> WorkflowInstance:
@@ -46,7 +48,8 @@ def _choose_parts(rules: ReplayRules) -> Parts:
         state=partial(EarlierState, rules),
         context=partial(EarlierContext, rules),
         leftovers=Leftovers if rules.ends_in_order else UnshieldedLeftovers,
-        matcher=Matcher if rules.renews_cleanups else KeyKeepingMatcher,
+        matcher=EarlierMatcher if rules.renews_cleanups else KeyKeepingMatcher,
+        unread=UnreadMessages if rules.is_safe_by_default else ListedMessages,
     )
 
 
@@ -153,7 +156,19 @@ class UnshieldedLeftovers(Leftovers):
         return False
 
 
-class KeyKeepingMatcher(Matcher):
+class EarlierMatcher(Matcher):
+    """Asks about no new step in a rerun that a store of 0.10.0 has begun without `cautious`."""
+
+    def __init__(self, payload: p.ExecutionRerun, *arguments: Any) -> None:
+        super().__init__(payload, *arguments)
+        self._is_cautious = payload.get("cautious", False)
+
+    def check_replacement(self, command: Command) -> None:
+        if self._is_cautious:
+            super().check_replacement(command)
+
+
+class KeyKeepingMatcher(EarlierMatcher):
     """Gives a repeated cleanup its old key, as the preview of its rerun has promised."""
 
     def _may_reverse_new_work(self, command: Command, key: str | None) -> bool:

@@ -13,7 +13,9 @@ class EarlierConverter(Converter):
     """Gives a workflow function the values that it got in its first run."""
 
     def __init__(self, rules: ReplayRules, *, has_codec: bool) -> None:
-        super().__init__(has_codec=has_codec, follows_names=rules.follows_names)
+        super().__init__(
+            has_codec=has_codec, follows_names=rules.follows_names, keeps_meanings=rules.is_safe_by_default
+        )
         self._rules = rules
 
     def parse(self, text: RawJson) -> Any:

@@ -1,4 +1,4 @@
-"""The question whether anything still waits for an open future. Only warnings may depend on the answer.
+"""The question whether anything still waits for an open future. No replay may depend on the answer.
 
 asyncio has no public API for it, so this module reads the future's callbacks. If it can't, no wait counts as abandoned.
 """
@@ -6,12 +6,68 @@ asyncio has no public API for it, so this module reads the future's callbacks. I
 from __future__ import annotations
 
 import asyncio
+import dis
 import inspect
+import weakref
+from types import FrameType
 from typing import Any
 
 from loom.worker.event_loop.interest import is_of_as_completed, list_callbacks
-from loom.worker.event_loop.message_futures import RACES, MessageFuture
-from loom.worker.event_loop.tasks import Interest
+from loom.worker.event_loop.message_futures import RACES, MessageFuture, MessageTask
+from loom.worker.event_loop.tasks import Interest, WorkflowTask
+from loom.worker.mistakes.own_code import walk_awaits
+
+_ENDS_OF_AWAITS = ("RESUME", "JUMP_BACKWARD_NO_INTERRUPT", "END_SEND")
+_WITHOUT_EFFECT = (*_ENDS_OF_AWAITS, "LOAD_", "STORE_FAST", "POP_TOP", "BUILD_TUPLE", "NOP", "EXTENDED_ARG")
+"""The beginnings of the names of instructions after which nothing outside a function has changed."""
+
+
+class Race:
+    """The race in which a wait was when its message came."""
+
+    def __init__(self, wait: MessageFuture | MessageTask) -> None:
+        self._reading = wait.reading
+        self._entered_at = wait.reading.wanted_at
+        # Strong references would keep the wait alive, so that its message could never go to another.
+        waiting = _list_waiting(wait)
+        self._waiting = None if waiting is None else [weakref.ref(each) for each in waiting]
+
+    def is_left_for(self, later: MessageFuture) -> bool:
+        """Return whether the race is over, and the task that ran it has gone on to this new wait instead."""
+        if self._waiting is None or self._reading.wanted_at != self._entered_at:  # it may still be in a race
+            return False
+        if later.reading.made_at < self._entered_at:
+            return False
+        own, other = f"{self._reading.branch}.", f"{later.reading.branch}."
+        if not own.startswith(other) and not other.startswith(own):  # each item of a map has waits of its own
+            return False
+        followers = (each() for each in self._waiting)
+        return all(each is None or asyncio.Future.done(each) for each in followers)
+
+
+def locate_lost_helper(wait: MessageFuture) -> WorkflowTask | None:
+    """Return the task that alone awaits this wait, if that task has lost a race and nothing waits for it."""
+    callbacks = list_callbacks(wait)
+    tasks = [task for each in callbacks if isinstance(task := getattr(each, "__self__", None), asyncio.Task)]
+    if len(tasks) != 1 or type(tasks[0]) is not WorkflowTask or tasks[0].branch == "0":
+        return None
+    helper = tasks[0]
+    if _list_followers(wait) == [helper] and _list_waiting(helper) == set() and _is_abandoned(helper):
+        return helper
+    return None
+
+
+def only_returns(task: WorkflowTask) -> bool:
+    """Return whether a waiting task does nothing but return when its wait has ended."""
+    frames = list(walk_awaits(task.get_coro()))
+    return bool(frames) and all(map(_only_returns, frames))
+
+
+def _only_returns(frame: FrameType) -> bool:
+    for instruction in dis.get_instructions(frame.f_code):
+        if instruction.offset > frame.f_lasti and not instruction.opname.startswith(_WITHOUT_EFFECT):
+            return instruction.opname in ("RETURN_VALUE", "RETURN_CONST")
+    return False
 
 
 def is_in_the_way(older: MessageFuture, later: MessageFuture) -> bool:
@@ -46,6 +102,20 @@ def _is_abandoned(wait: asyncio.Future[Any]) -> bool:
         found |= waiting
         unchecked += waiting
     return True
+
+
+def _list_waiting(wait: asyncio.Future[Any]) -> set[asyncio.Future[Any]] | None:
+    """Return the open futures and tasks that the wait's result can reach. None if a callback may use the result."""
+    found: set[asyncio.Future[Any]] = set()
+    unchecked = [wait]
+    while unchecked:
+        followers = _list_followers(unchecked.pop())
+        if followers is None:
+            return None
+        waiting = {each for each in followers if not each.done()} - found - {wait}
+        found |= waiting
+        unchecked += waiting
+    return found
 
 
 def _has_lost(future: asyncio.Future[Any], followers: list[asyncio.Future[Any]]) -> bool:

@@ -27,7 +27,7 @@ from loom.worker.event_loop.blocks import list_awaited
 from loom.worker.event_loop.call_sites import locate_handled
 from loom.worker.event_loop.interest import track_race, track_shield
 from loom.worker.event_loop.libraries import name_calling_library, name_failed_call, name_replacement
-from loom.worker.event_loop.message_futures import MessageFuture, MessageTask
+from loom.worker.event_loop.message_futures import MessageFuture, MessageTask, list_ready
 from loom.worker.event_loop.tasks import CancelCount, Resumed, WorkflowFuture, WorkflowTask, Wrapped
 from loom.worker.event_loop.threaded import describe_function, locate_call_of_anyio
 from loom.worker.mistakes.finalizers import is_finalizing
@@ -106,6 +106,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         self.failed: list[WorkflowFuture | WorkflowTask] = []  # the function may not have read their errors
         self.failed_in_waits: list[WorkflowFuture | WorkflowTask] = []  # likewise, but `ctx.wait` has waited for them
         self.awaited_messages: list[MessageFuture] = []  # those that the function has begun to await with this event
+        self.tied_messages: list[list[MessageFuture | MessageTask]] = []  # those that a race has returned together
         self.failed_branches: set[str] = set()
         self.poison: NotReplaySafe | UnsupportedValue | None = None
         self.outer_error = sys.exception()  # of an `except` clause around the worker, for `locate_handled`
@@ -376,7 +377,15 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             track_shield(caller.f_locals["inner"], future, lambda: self.is_timing_out)
         elif members:
             future.add_done_callback(lambda _: track_race(members))
+            if caller.f_locals["return_when"] == asyncio.FIRST_COMPLETED:
+                future.add_done_callback(lambda _: self.track_ties(members))
         return future
+
+    def track_ties(self, members: Collection[object]) -> None:
+        """Remember the waits for messages that have ended, if a race for the first one returns several."""
+        ready = list_ready(members)
+        if len(ready) > 1:
+            self.tied_messages.append(ready)
 
     def call_soon(self, callback: Callable[..., Any], *args: Any, context: Context | None = None) -> asyncio.Handle:
         """Add a callback to the end of the ready queue. Do nothing after `detach`."""

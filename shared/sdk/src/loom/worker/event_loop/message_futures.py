@@ -9,12 +9,13 @@ from __future__ import annotations
 import asyncio
 import itertools
 import sys
-from collections.abc import Callable, Generator, Iterable
+from collections.abc import Callable, Generator, Iterable, Sequence
 from functools import cache
 from types import FrameType
-from typing import Any, cast
+from typing import Any, NamedTuple, cast
 
 from loom.kernel.model.approvals import DECISION
+from loom.kernel.model.events import Event
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
 from loom.worker.mistakes.missing_awaits import is_statement
 from loom.worker.mistakes.own_code import Line, locate_line, name_module
@@ -37,14 +38,33 @@ _OWN = (
 _moments = itertools.count()  # the loop's own numbers are hashes, so drawing one of those would change a replay
 
 
+class Taken(NamedTuple):
+    """A message that the log has for a wait."""
+
+    id: str
+    name: str
+    key: str | None
+    event: Event  # its MESSAGE_CONSUMED
+    is_request: bool
+    has_payload: bool
+
+    @property
+    def seq(self) -> int:
+        return self.event.seq
+
+
 class Reading:
     """The facts about one wait. They outlive its future, which the function may drop."""
 
     labels: tuple[Label, ...] = ()  # of the messages that it takes
     branch = ""  # that has made it
+    messages: Sequence[Taken] = ()
     is_read = False
+    has_result = False  # the function has got the value, and hasn't merely learnt of the message
     has_raced = False
+    rivals: Sequence[Reading] = ()  # the other waits that had ended when a race returned this one
     on_read: Callable[[], object] | None = None
+    on_cancel: Callable[[], object] | None = None  # for a cancel after the message has come
 
     def __init__(self) -> None:
         self.line: Line | None = locate_line(sys._getframe(1))
@@ -66,6 +86,7 @@ class _Observed(asyncio.Future[Any]):
 
     def __await__(self) -> Generator[Any, None, Any]:
         if self._look(sys._getframe(1)):
+            self.reading.has_result = True
             self._announce()
         return super().__await__()
 
@@ -76,16 +97,18 @@ class _Observed(asyncio.Future[Any]):
         return is_done
 
     def result(self) -> Any:
-        if not self.reading.is_read:
-            self._look(sys._getframe(1))
+        if not self.reading.has_result:
+            self.reading.has_result = self._look(sys._getframe(1))
         return super().result()
 
     def cancel(self, msg: Any = None) -> bool:
         if super().done() and not self.reading.is_read:
             caller = sys._getframe(1)
-            # `if not stop.cancel():` learns of the message. A plain `loser.cancel()` comes too late, and loses it.
+            # `if not stop.cancel():` learns of the message. A plain `loser.cancel()` gives the message up.
             if name_module(caller) not in RACES and not is_statement(caller):
                 self._look(caller)
+            if self.reading.on_cancel is not None:
+                self.reading.on_cancel()
         return super().cancel(msg)
 
     def add_done_callback(self, fn: Callable[[Any], object], /, **context: Any) -> None:
@@ -143,12 +166,36 @@ class MessageFuture(_Observed, WorkflowFuture):
 
 
 class MessageTask(_Observed, WorkflowTask):
-    """A task that runs none of the user's code, and only returns a message. Reading the task reads the message."""
+    """A task that only returns a message. Reading the task reads the message."""
 
     def __init__(self, coroutine: Any, wait: MessageFuture | None, **arguments: Any) -> None:
         self.wait = wait  # None until an approval has asked its question
         self.reading = Reading() if wait is None else wait.reading
         WorkflowTask.__init__(self, coroutine, **arguments)
+
+    @classmethod
+    def stand_for(cls, helper: WorkflowTask, wait: MessageFuture) -> MessageTask:
+        """Turn a running task that has lost a race, and awaits this wait, into one whose reads are noticed."""
+        helper.__class__ = cls
+        assert isinstance(helper, MessageTask)
+        helper.wait = None
+        helper.reading = reading = Reading()
+        reading.line = wait.reading.line
+        reading.labels = wait.reading.labels
+        reading.messages = wait.reading.messages
+        reading.branch = helper.branch.rpartition(".")[0]
+        reading.has_raced = True
+        return helper
+
+    @property
+    def has_returned(self) -> bool:
+        """True if the task has ended with a result. Unlike `done`, this doesn't count as a read."""
+        return asyncio.Future.done(self) and not self.cancelled() and self._exception is None
+
+    @property
+    def has_value(self) -> bool:
+        """True if the task has returned something other than None. This doesn't count as a read."""
+        return asyncio.Future.result(self) is not None
 
     def take_decision(self, wait: MessageFuture) -> None:
         """Stand for the wait that this task's approval has made."""
@@ -170,6 +217,12 @@ def make_label(name: str, key: str | None) -> Label:
     if name == DECISION and key is not None:
         return name, key.partition("~")[0]
     return name, key
+
+
+def list_ready(members: Iterable[object]) -> list[MessageFuture | MessageTask]:
+    """Return the waits for messages among these members that have ended. This doesn't count as a read."""
+    waits = (member for member in members if isinstance(member, MessageFuture | MessageTask))
+    return [wait for wait in waits if asyncio.Future.done(wait)]
 
 
 def mark_read(members: Iterable[object]) -> None:

@@ -90,6 +90,8 @@ async def wait(
             sleep.cancel()
     done = [member for member in members if member.done()]
     mark_read(done)
+    if len(done) > 1 and return_when == asyncio.FIRST_COMPLETED:
+        cast(WorkflowLoop, done[0].get_loop()).track_ties(done)
     return done, [member for member in members if not member.done()]
 
 

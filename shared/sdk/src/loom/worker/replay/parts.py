@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 
 from loom.client.values.converter import Converter
 from loom.worker.commands.cancels import Cancels
@@ -14,7 +15,10 @@ from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.replay.defaults import Defaults
 from loom.worker.replay.leftovers import Leftovers
 from loom.worker.replay.reruns.matcher import Matcher
+from loom.worker.replay.unread_messages import UnreadMessages
 from loom.worker.workflow_state import WorkflowState
+
+_make_converter = partial(Converter, keeps_meanings=True)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -22,7 +26,7 @@ class Parts:
     """The constructor of each part. It takes the arguments of its default."""
 
     loop: Callable[..., WorkflowLoop] = WorkflowLoop
-    converter: Callable[..., Converter] = Converter
+    converter: Callable[..., Converter] = _make_converter
     defaults: Callable[..., Defaults] = Defaults
     commands: Callable[..., Commands] = Commands
     debts: Callable[..., Debts] = Debts
@@ -31,6 +35,7 @@ class Parts:
     context: Callable[..., Context] = Context
     leftovers: Callable[..., Leftovers] = Leftovers
     matcher: Callable[..., Matcher] = Matcher
+    unread: Callable[..., UnreadMessages] = UnreadMessages
 
 
 TODAY = Parts()

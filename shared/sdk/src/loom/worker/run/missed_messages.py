@@ -16,9 +16,10 @@ from loom.kernel.model.heads import InboxMessage
 from loom.kernel.store.digests import ended_link_id
 from loom.kernel.text.missed_messages import format_never_read, format_unanswered, list_names
 from loom.stores.event_store import EventStore
+from loom.worker.event_loop.message_futures import Taken
 from loom.worker.mistakes.own_code import make_location
 from loom.worker.replay.instance import WorkflowInstance
-from loom.worker.replay.unread_messages import FIX, Taken, Unread
+from loom.worker.replay.unread_messages import FIX, Unread
 from loom.worker.run.step_states import Cause
 
 logger = logging.getLogger("loom.worker.run")
@@ -32,7 +33,8 @@ def report_lost(instance: WorkflowInstance, own: Credential) -> None:
             line = unread.reading.line
             wait = f"the wait at {make_location(*line).describe()}" if line else "a wait"
             names = list_names((each.name, each.key) for each in messages)
-            logger.warning("%s has lost %s, because %s took it and nothing read it: %s", own, names, wait, FIX)
+            fix = "read each wait that a race returns as done" if unread.is_overlooked else FIX
+            logger.warning("%s has lost %s, because %s took it and nothing read it: %s", own, names, wait, fix)
             metrics.WORKER_MISSED.add(len(messages), reason="unread")
 
 
@@ -40,6 +42,8 @@ def report_left(instance: WorkflowInstance, own: Credential, cause: Cause) -> bo
     """Report the messages that the ended function has left in its waits. Return whether the log must get debts."""
     if cause is Cause.CONTINUE:
         left = instance.messages.unread.end("continued")
+        for message_id in instance.messages.unread.inherited:
+            instance.messages.open_requests.pop(message_id, None)  # the next run answers it
     elif cause is Cause.RETURN and instance.seen_cancel_seq is None:
         left = instance.messages.unread.end("returned")
     else:

@@ -133,7 +133,7 @@ class Timeline:
             state = "cancelled" if form["failure"]["type"] == "Cancelled" else "failed"
         elif type == "sleep":
             return self._fire(event, command)
-        elif type in _UNSEEN:
+        elif type in _UNSEEN or type == payloads.PASSED_ON:
             return None
         else:
             state = "completed"
