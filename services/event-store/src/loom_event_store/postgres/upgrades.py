@@ -6,7 +6,6 @@ from typing import TYPE_CHECKING
 
 from loom.kernel.model.gates import NODE_LIVE_MS
 from loom.kernel.model.releases import PREVIOUS, is_too_old
-from loom_event_store.postgres.statements import STATEMENTS
 from loom_servicekit.database.migrations import OlderReleaseRuns
 
 if TYPE_CHECKING:
@@ -27,6 +26,8 @@ BEHAVIOURS = {
 
 async def check_upgrade(connection: Connection) -> list[str]:
     """Return a line for each behaviour that the upgrade turns on. Raises OlderReleaseRuns."""
+    from loom_event_store.postgres.statements import STATEMENTS  # needs asyncpg, which Loom on SQLite may lack
+
     nodes = await connection.fetch(STATEMENTS["live_nodes"].text, NODE_LIVE_MS)
     if too_old := [f"{node['instance']} ({node['version']})" for node in nodes if is_too_old(node["version"])]:
         raise OlderReleaseRuns(
