@@ -136,7 +136,7 @@ def test_conformance_suite_fleet_passes_beside_all_services(tmp_path: Path, on_p
         result = loom("conformance", "--suite", "fleet", "--url", announced["url"], cwd=tmp_path)
 
     assert result.returncode == 0, result.stdout + result.stderr
-    assert " 3/7, 4 not reachable" in result.stdout
+    assert " 4/8, 4 not reachable" in result.stdout
 
 
 @pytest.mark.parametrize("off", [(), (NEWEST_RULES,)], ids=["on", "off"])

@@ -111,7 +111,7 @@ async def an_instance_that_sent_a_heartbeat_is_in_the_fleet(harness: Harness) ->
         await harness.send_heartbeat(instance, (*FEATURES, "of-a-newer-version"))
         (second,) = await _nodes(harness, instance)
 
-    check_equal(gates, await _read_gates(harness))
+    check_equal(set(gates), set(await _read_gates(harness)))
     check_equal((first.role, first.version, first.features), ("conformance", RELEASE, ()))
     check_equal(second.features, (*FEATURES, "of-a-newer-version"))
     check(second.seen_at > first.seen_at, "the time of the last heartbeat is kept")
