@@ -1,10 +1,12 @@
-"""An upgrade with a stop, from a release before the last one. Each of that release's processes must be refused."""
+"""An upgrade with a stop, from a release before the last one. Its services and workers must be refused."""
 
 from __future__ import annotations
 
 import asyncio
+import os
 import subprocess
 import sys
+import tomllib
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -43,7 +45,7 @@ class _Stop:
     def __init__(self, release: Release, folder: Path, database: str) -> None:
         self._folder = folder
         self._database = database
-        self._old = {"PYTHONPATH": release.python_path}
+        self._old = {"PYTHONPATH": os.pathsep.join([str(_write_metadata(release)), release.python_path])}
         self.seen = Counter[str]()
 
     def begin_on_release(self) -> None:
@@ -80,13 +82,14 @@ class _Stop:
             with self._running("supervisor", "supervisor", **service, **self._old):
                 self._await("an old supervisor isn't ready, and says why", lambda: "is too old" in _read_health(port))
 
-            client = self._run("start", "mail", "web", "2", "--url", self._database, **self._old)
-            self._expect("an old client on the database can't write", client, 7, "upgrade Loom in this program")
+            client = self._run("start", "mail", "web", "2", "--id", "m-2", "--url", self._database, **self._old)
+            self._expect("an old client on the database can still enqueue", client, 0, "")
 
             with self._running("new-worker", "run", PROGRAM, "--url", url):
-                result = self._run("result", "m-1", "--url", url)
-            self._expect("the job of 0.8.0 finishes", result, 0, "")
-            self.seen["the job has run once"] = int((self._folder / DONE).read_text() == "web 1 worker\n")
+                for id in ("m-1", "m-2"):
+                    self._expect(f"the job {id} of 0.8.0 finishes", self._run("result", id, "--url", url), 0, "")
+            done = sorted((self._folder / DONE).read_text().splitlines())
+            self.seen["each job has run once"] = int(done == ["web 1 worker", "web 2 worker"])
 
     @contextmanager
     def _serving(self, **variables: str) -> Iterator[str]:
@@ -119,6 +122,15 @@ class _Stop:
 
     def _await(self, name: str, look: Callable[[], object], within_s: float = PATIENCE_S) -> None:
         self.seen[name] = int(bool(asyncio.run(wait_for(look, within_s, every_s=2))))
+
+
+def _write_metadata(release: Release) -> Path:
+    """Return a folder with the release's version. Its services would otherwise report that of the installed Loom."""
+    project = tomllib.loads((release.folder / "pyproject.toml").read_text("utf-8"))["project"]
+    info = release.folder / "metadata" / f"loom_durable-{project['version']}.dist-info"
+    info.mkdir(parents=True)
+    (info / "METADATA").write_text(f"Name: {project['name']}\nVersion: {project['version']}\n", "utf-8")
+    return info.parent
 
 
 def _read_health(port: int) -> str:
