@@ -24,13 +24,14 @@ from tests.compatibility.rules.scenes import (
     before_9,
     before_12,
     before_13,
+    mistakes_before_13,
     values_before_13,
     without_flags,
 )
 from tests.compatibility.rules.scenes.scene import ID, LEDGER
 
 OF_FLAGS = before_4.SCENES | before_7.SCENES | before_8.SCENES | before_9.SCENES | before_12.SCENES | before_13.SCENES
-SCENES = OF_FLAGS | without_flags.SCENES | values_before_13.SCENES
+SCENES = OF_FLAGS | without_flags.SCENES | values_before_13.SCENES | mistakes_before_13.SCENES
 FLAGS = {each.name for each in fields(ReplayRules) if each.metadata}
 
 make_adapter = cache(TypeAdapter)
@@ -71,6 +72,14 @@ def test_a_stored_log_with_a_message_or_a_value_goes_wrong_under_safe_defaults(n
 def test_each_flag_has_a_stored_log():
     """A fix that no stored log notices needs no flag, and should also reach the executions under way."""
     assert set(OF_FLAGS) == FLAGS
+
+
+def test_a_stored_log_with_mistakes_blocks_under_safe_defaults():
+    """One flag stands for several changes, so these have a log of their own."""
+    with force("is_safe_by_default"):
+        status, _ = finish("a-careless-workflow")
+
+    assert status == "blocked"
 
 
 def test_each_stored_log_has_a_scene():

@@ -123,7 +123,7 @@ async def part(ctx: loom.Context) -> None:
     """Do nothing."""
 
 
-@loom.workflow
+@loom.workflow(strict=False)
 async def order(ctx: loom.Context, times: int) -> tuple[Decimal, date, str]:
     """Return values with types. Fail for a negative number."""
     ctx.set_status("packing")

@@ -676,7 +676,7 @@ async def test_a_step_in_a_pause_is_closed_when_the_workflow_ends(bank):
     bank.points["after the commit"] = fail_once()
     insert = bank.make_step(retry=loom.Retry(2, initial=600, cap=600, jitter=False))
 
-    @loom.workflow
+    @loom.workflow(strict=False)
     async def leave(ctx: loom.Context):
         insert()
         await ctx.receive("stop")

@@ -78,7 +78,7 @@ async def load(size: int) -> str:
 async def branch(id):
     return await load(2 if NEW and id == "branch" else 1)
 
-@loom.workflow
+@loom.workflow(strict=False)
 async def order(ctx, id):
     print("this must not disturb the replay")
     text = await load(300_000 if id == "large" else 1)
@@ -223,18 +223,18 @@ async def test_a_mistake_never_passes_the_gate(desk, text, words, exit, message)
 
 CLOCKED = """import time, loom
 
-@loom.workflow
+@loom.workflow(strict=False)
 async def order(ctx, id):
     time.time()
     await ctx.receive("packed")
 """
 
 
-@pytest.mark.parametrize("decorator", ["workflow", "workflow(strict=True)"])
+@pytest.mark.parametrize("decorator", ["workflow(strict=False)", "workflow"])
 async def test_mistake_in_passed_code_is_one_warning(desk, decorator):
     """It changes no exit code."""
     await start(desk, write(CLOCKED)["order"], "a", "b")
-    write(CLOCKED.replace("workflow", decorator))
+    write(CLOCKED.replace("workflow(strict=False)", decorator))
 
     ran = await desk("replay", "orders.py", "--strict")
 

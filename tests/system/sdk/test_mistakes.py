@@ -109,7 +109,7 @@ import loom
 
 tenant, ends = contextvars.ContextVar("tenant"), []
 
-@loom.workflow
+@loom.workflow(strict=False)
 async def read_clock(ctx):
     time.time()
     return ctx.now().strftime("%H:%M:%S.%f")[:10]

@@ -58,7 +58,7 @@ async def work() -> int:
 
 STEPS = {step.__name__: step for step in (die, spin, hold_gil, grow, linger, work)}
 
-@loom.workflow
+@loom.workflow(strict=False)
 async def run_step(ctx: loom.Context, step: str) -> int:
     try:
         return await ctx.step(step, STEPS[step])

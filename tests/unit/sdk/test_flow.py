@@ -53,7 +53,7 @@ def test_limits_in_code_hold_for_parents_and_their_children():
 def test_options_reach_a_child_and_the_start_of_a_message():
     """A child keeps the option that it doesn't name."""
 
-    @loom.workflow
+    @loom.workflow(strict=False)
     async def parent(ctx: loom.Context) -> None:
         await ctx.start_child(limited.options(priority=-2))
 

@@ -285,9 +285,11 @@ GUARDS = {
 
 @pytest.mark.exhaustive(for_release=True)
 @pytest.mark.parametrize("name", GUARDS)
-def test_a_story_needs_its_guard(name):
+def test_a_story_needs_its_guard(name, monkeypatch):
     """The name says what the guard does."""
     story, change = GUARDS[name]
+    if change[0] is reasons._explain_final:  # later rules list such a payment
+        monkeypatch.setattr("loom.stores.memory_fleet.REPLAY", 12)
 
     assert judge(story, play(story)) == {}
     with rewrite_in_place(*change):

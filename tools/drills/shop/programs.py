@@ -90,7 +90,10 @@ class Program:
     def _list_functions(self) -> list[Callable[..., Any]]:
         async def order(ctx: loom.Context, number: int, items: int, month: int) -> None:
             with suppress(asyncio.CancelledError) if self._has("order quits") else nullcontext():
-                await self._order(ctx, number, items, month)
+                # Such a subscription means to refund all months, and would block without saying so.
+                is_whole = self._has("order monthly") and not self._has("order saga", "order child", "order continues")
+                async with ctx.saga() if is_whole else nullcontext():
+                    await self._order(ctx, number, items, month)
 
         async def sale(ctx: loom.Context, sale: Sale) -> None:
             await self._sell(ctx, sale)

@@ -192,7 +192,8 @@ class _Interpreter:
         return future
 
     async def _leave(self, leave: p.Leave, place: str) -> None:
-        self._call(p.Step("notify", takes=8, trouble="flaky", undo=leave.undo), place, place, None)
+        step = p.Step("notify", takes=8, trouble="flaky", undo=leave.undo)
+        asyncio.ensure_future(self._call(step, place, place, None))  # noqa: RUF006 - nothing awaits it
         self._diary.left[place] = leave.undo is not None
 
     def _call(self, step: p.Step, place: str, what: str, cleans: str | None) -> Awaitable[str]:

@@ -3,6 +3,8 @@
 Its steps write to the ledger of the scene of effects.
 """
 
+import asyncio
+
 import loom
 from tests.compatibility.scene.effects.workflows import SIDE, hang_before, note
 
@@ -100,6 +102,6 @@ async def checks_out(ctx, story):
 @loom.workflow
 async def returns_early(ctx, story):
     """Return while a step runs that nothing awaits. The run waits for that step."""
-    mail(story, "slow")
+    asyncio.ensure_future(mail(story, "slow"))  # noqa: RUF006 - nothing awaits it
     await ctx.receive("go")
     return "returned"

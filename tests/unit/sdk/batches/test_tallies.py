@@ -173,6 +173,11 @@ async def test_invalid_threshold_is_explained(options):
         assert done("store") == []
 
 
+@loom.step
+async def hold():
+    """Have an effect that an undo reverses."""
+
+
 def make_strict(raises=(), **options):
     """Return a strict workflow, of whose 200 items 10 have bad data."""
 
@@ -186,6 +191,7 @@ def make_strict(raises=(), **options):
 
     @loom.workflow(strict=True, **options)
     async def strict(ctx):
+        await hold.options(undo=hold)()  # otherwise a bad row would only fail its item
         await ctx.map(item, range(200), on_error="collect", limit=2)
 
     return strict

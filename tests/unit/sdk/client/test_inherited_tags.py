@@ -156,7 +156,7 @@ async def test_a_rerun_passes_on_the_tags_and_answers_for_the_child_that_it_has_
         if is_broken:
             raise ConnectionError
 
-    @loom.workflow
+    @loom.workflow(strict=False)
     async def order(ctx: loom.Context) -> None:
         await ctx.start_child(inheriting(leaf), "before")
         await check()

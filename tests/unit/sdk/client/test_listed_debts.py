@@ -83,7 +83,8 @@ def test_a_blocked_child_is_listed_with_the_refund_that_it_holds_up():
 
     async def order(ctx):
         await pay()
-        await ctx.start_child(parcel)
+        with ctx.unchecked():
+            await ctx.start_child(parcel)
         await sold_out()
 
     async def script(env):

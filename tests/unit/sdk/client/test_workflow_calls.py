@@ -76,6 +76,9 @@ def test_call_of_a_workflow_names_the_fix(act):
         act()
 
 
-async def test_call_that_works_by_chance_only_warns(caplog):
-    assert await pay(900) == [0, 0]
+async def test_call_that_works_by_chance_only_warns_without_strict(caplog):
+    with pytest.raises(TypeError, match="called like a function"):
+        await pay(900)
+
+    assert await loom.workflow(strict=False)(pay.function)(900) == [0, 0]
     assert "the workflow pay was called like a function" in caplog.text

@@ -537,7 +537,7 @@ async def test_refund_is_listed_and_never_repeated(env, client):
     assert [ids(each.twice) for each in previews] == [[], ["0/charge/0", "0/call/0"]]
 
 
-@loom.workflow
+@loom.workflow(strict=False)
 async def hasty(ctx):
     """Leave a step behind, whatever happens."""
     try:
@@ -660,7 +660,7 @@ async def buggy(name: str) -> None:
     raise KeyError(name)
 
 
-@loom.workflow
+@loom.workflow(strict=False)
 async def broken(ctx):
     """Meet a second bug while cleaning up."""
     try:

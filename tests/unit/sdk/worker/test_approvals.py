@@ -249,7 +249,7 @@ async def test_a_decision_wins_if_it_reaches_the_store_before_the_timeout(env):
 async def test_a_cancelled_wait_withdraws_its_approval(env, beside):
     """The workflow goes on, and nobody is asked any more."""
 
-    @loom.workflow
+    @loom.workflow(strict=False)
     async def impatient(ctx):
         nap(beside)
         with suppress(TimeoutError):

@@ -2,7 +2,6 @@
 # ruff: noqa: D103 - workflows and steps are named by what they do
 
 import asyncio
-import logging
 import math
 from contextlib import nullcontext, suppress
 from datetime import UTC, date, datetime, timedelta
@@ -18,7 +17,6 @@ from loom import clock
 from loom.errors import WorkflowError
 from loom.kernel import calls as c
 from loom.kernel.model.store_limits import Limits
-from loom.worker import registry
 from loom.worker.commands import bugs
 from loom.worker.commands.commands import Sleep
 from loom.worker.earlier.context import Tolerance
@@ -326,27 +324,17 @@ async def pay(ctx, cents: PositiveInt, tips: list[Annotated[Decimal, Field(ge=0)
         (True, (500, [Decimal("0.50")]), "completed"),
         (True, (-500, []), "blocked"),
         (True, (500, [Decimal(-1)]), "blocked"),
-        (None, (-500, []), "completed"),
+        (None, (-500, []), "blocked"),
+        (False, (-500, []), "completed"),
     ],
 )
 @scene
-async def test_a_workflow_can_opt_in_to_constraints(env, constraints, args, status):
+async def test_a_workflow_can_opt_out_of_constraints(env, constraints, args, status):
     assert await run(env, pay, *args, constraints=constraints) == status
 
     assert charged == ([repr(args)] if status == "completed" else [])
     schema = describe_workflow(loom.workflow(constraints=constraints)(pay)).input_schema.parse()
-    assert ("exclusiveMinimum" in schema["properties"]["cents"]) == bool(constraints)
-
-
-@pytest.mark.parametrize("constraints", [None, True, False])
-@scene
-async def test_the_worker_warns_of_constraints_that_nobody_has_decided_on(env, constraints, caplog):
-    caplog.set_level(logging.WARNING)
-
-    await run(env, pay, 1, [], constraints=constraints)
-
-    warning = "the workflow w@0 ignores the constraints of cents and tips: check them with"
-    assert [message.startswith(warning) for message in caplog.messages] == [True] * (constraints is None)
+    assert ("exclusiveMinimum" in schema["properties"]["cents"]) == (constraints is not False)
 
 
 def older_log(turns_before, expected):
@@ -393,12 +381,6 @@ MUTANTS = {
         "blame_arguments",
         lambda error: error,
         lambda _: test_a_call_that_the_store_finds_malformed_blocks_until_the_code_catches_it(is_child=False),
-    ),
-    "no constraint is noticed": (
-        registry,
-        "has_constraints",
-        lambda annotation: False,
-        lambda caplog: test_the_worker_warns_of_constraints_that_nobody_has_decided_on(constraints=None, caplog=caplog),
     ),
 }
 

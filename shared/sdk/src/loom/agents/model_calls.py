@@ -60,7 +60,7 @@ class Attempt:
             raise describe_break()
         warn(
             f"a stream of {model} has ended without a finish reason, so the recorded answer may be incomplete: "
-            "if the server usually sends one, set strict=True in @loom.workflow, which retries such a request"
+            "if the server usually sends one, remove strict=False, because a strict workflow retries such a request"
         )
 
 

@@ -21,7 +21,6 @@ from loom.worker.context import current_context
 from loom.worker.event_loop.agent_branches import in_agent_branch
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.event_loop.tasks import WorkflowTask
-from loom.worker.registry import Workflow
 from loom.worker.steps import Step
 
 F = TypeVar("F", bound=Callable[..., Any])
@@ -105,7 +104,7 @@ def is_named(value: object, classes: Container[str]) -> bool:
 def is_strict() -> bool:
     """Return whether a workflow function with `strict` is running."""
     context = current_context()
-    return context is not None and isinstance(context._workflow, Workflow) and context._workflow.strict
+    return context is not None and context._commands.at_bug != "retry"
 
 
 def draw_id() -> str:

@@ -70,7 +70,7 @@ def replay_events(
     """
     instance = make_instance(workflow, head)
     instance.loop.is_replaying = is_silent
-    if workflow.strict or not is_silent:
+    if instance.is_strict or not is_silent:
         instance.watch_for_mistakes()
     try:
         feed_events(instance, events, instance.apply)

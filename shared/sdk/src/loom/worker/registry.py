@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import functools
 import inspect
 import logging
@@ -15,10 +16,11 @@ from uuid import UUID
 from pydantic import BaseModel
 
 from loom.client.timings import Cron, Every, read_timing
-from loom.client.values.annotations import has_constraints, read_annotation, read_result_type, read_signature
+from loom.client.values.annotations import read_annotation, read_result_type, read_signature
 from loom.client.workflow_ref import WorkflowRef, explain_method
 from loom.flow import Limit, read_limits
 from loom.ids import WorkflowKey
+from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.mistakes.findings import warn
 from loom.worker.mistakes.own_code import OwnCode, walk_callers
 from loom.worker.retry import DEFAULT_RETRY, Retry, read_retry
@@ -56,7 +58,7 @@ class Workflow(WorkflowRef[P, R]):
         schedule: Cron | Every | None = None,
         limits: Sequence[Limit] | Limit = (),
         constraints: bool | None = None,
-        strict: bool = False,
+        strict: bool | None = None,
         follows_rollout: bool = False,
     ) -> None:
         if isinstance(function, classmethod | staticmethod):
@@ -140,7 +142,7 @@ class Workflow(WorkflowRef[P, R]):
             f"or in a workflow `await ctx.run_child({self.name}, ...)`"
         )
         is_argument = isinstance(ctx, _ARGUMENTS)
-        if ctx is _MISSING or (is_argument and self.strict):
+        if ctx is _MISSING or (is_argument and self._is_strict_here()):
             raise TypeError(advice)
         try:
             call = self.function(ctx, *args, **kwargs)
@@ -149,6 +151,10 @@ class Workflow(WorkflowRef[P, R]):
         if is_argument:
             warn(advice, self._own_code.locate(walk_callers(sys._getframe())))
         return call
+
+    def _is_strict_here(self) -> bool:
+        loop = asyncio._get_running_loop()
+        return loop.is_on(self.strict) if isinstance(loop, WorkflowLoop) else self.strict is not False
 
     def __repr__(self) -> str:
         return f"<workflow {self.key}>"
@@ -166,7 +172,7 @@ def workflow(
     schedule: Cron | Every | None = None,
     limits: Sequence[Limit] | Limit = (),
     constraints: bool | None = None,
-    strict: bool = False,
+    strict: bool | None = None,
     follows_rollout: bool = False,
 ) -> Callable[[Callable[Concatenate[Any, P], Awaitable[R]]], Workflow[P, R]]: ...
 def workflow(
@@ -180,7 +186,7 @@ def workflow(
     schedule: Cron | Every | None = None,
     limits: Sequence[Limit] | Limit = (),
     constraints: bool | None = None,
-    strict: bool = False,
+    strict: bool | None = None,
     follows_rollout: bool = False,
 ) -> Any:
     """Make an async function a workflow. The first parameter is the Context.
@@ -199,10 +205,10 @@ def workflow(
     - `schedule`: when to start the workflow, such as `loom.Cron("0 6 * * *")` or `loom.Every(900)`
     - `limits`: how many executions of each group (say, a tenant) may run at once in the workers' queue:
       `[loom.flow.Limit(running=2)]`
-    - `constraints`: whether arguments must meet the constraints in the annotations, such as `PositiveInt`. If you omit
-      the option, Loom doesn't enforce constraints, and the worker warns
-    - `strict`: block the execution before a mistake does harm, such as an HTTP call outside a step or a missing
-      `await`. A step with a bug then blocks after one attempt. Without `strict`, the worker logs a warning
+    - `constraints`: with False, arguments needn't meet the constraints in their annotations, such as `PositiveInt`. By
+      default, an execution with such an argument blocks before its first step
+    - `strict`: with False, a mistake has its effect, such as an HTTP call outside a step or a missing `await`, and a
+      step with a bug is retried. By default, the execution blocks before the mistake does harm
     - `follows_rollout`: a start with this function gets the version that `loom rollout` has chosen, if the parameters
       and the result have the same names and types there. You promise that they also mean the same. Without the
       option, such a start always gets `version`
@@ -252,20 +258,6 @@ def warn_of_contexts(workflows: Iterable[Workflow[..., Any]]) -> None:
     for each in workflows:
         if reason := each._why_lacks_context():
             warn(reason, each._own_code.locate_definition())
-
-
-def warn_of_constraints(workflows: Iterable[Workflow[..., Any]]) -> None:
-    """Log a warning for each workflow that has constraints in its parameters, but no word on checking them."""
-    for each in workflows:
-        names = list(read_signature(each.function).parameters)[1:] if each.constraints is None else ()
-        ignored = [name for name in names if has_constraints(read_annotation(each.function, name, with_extras=True))]
-        if ignored:
-            logger.warning(
-                "the workflow %s ignores the constraints of %s: check them with @loom.%s(constraints=True)",
-                each.key,
-                " and ".join(ignored),
-                "job" if each._is_job else "workflow",
-            )
 
 
 def warn_of_order(workflows: Iterable[Workflow[..., Any]]) -> None:

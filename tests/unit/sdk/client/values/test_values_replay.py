@@ -80,7 +80,8 @@ def make_shop(**fields):
         await show(order, "first")
         await ctx.emit("placed", order)
         await ctx.send(ctx.execution_id, "copy", order)
-        await ctx.start_child(helper, order)
+        with ctx.unchecked():
+            await ctx.start_child(helper, order)
         await ctx.receive("go")
         seen = await show(order.lines[0].model_dump())
         await ctx.receive("go")

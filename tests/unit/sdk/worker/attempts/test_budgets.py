@@ -285,7 +285,8 @@ async def as_undo(ctx):
 
 
 async def not_awaited(ctx):
-    buy(2)
+    with ctx.unchecked():
+        buy(2)
     raise ValueError
 
 
@@ -339,7 +340,8 @@ async def nest():
 async def mix_keys(ctx):
     for key in "ab":
         ctx.budget(1, "mails", name="tenant", key=key)
-        buy(0)
+        with ctx.unchecked():
+            buy(0)
 
 
 @pytest.mark.parametrize(

@@ -227,7 +227,7 @@ def test_a_step_that_ends_its_workflow_with_a_bug_runs_again_after_a_resume(catc
     async def charge() -> int:
         return 3
 
-    @loom.workflow(name="order")
+    @loom.workflow(name="order", strict=False)
     async def faulty(ctx: loom.Context) -> Any:
         if catch:
             (failure,) = await asyncio.gather(charge_wrongly(), return_exceptions=True)
@@ -367,7 +367,7 @@ def test_a_resume_cannot_help_if_the_workflow_has_reacted_to_its_bug():
     async def fail() -> None:
         count_price({})
 
-    @loom.workflow(name="order")
+    @loom.workflow(name="order", strict=False)
     async def refund(ctx: loom.Context, in_step: bool) -> None:
         try:
             await (fail() if in_step else raise_alone())

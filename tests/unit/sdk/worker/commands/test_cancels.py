@@ -163,7 +163,8 @@ async def abandoned(ctx):
 
 
 async def not_awaited(ctx):
-    await ctx.start_child(pay)
+    with ctx.unchecked():
+        await ctx.start_child(pay)
     await ctx.receive("never")
 
 

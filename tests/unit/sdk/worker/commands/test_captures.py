@@ -5,11 +5,11 @@ import asyncio
 from dataclasses import dataclass
 from functools import partial
 from types import SimpleNamespace
-from unittest.mock import patch
 
 import pytest
 
 import loom
+from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
 from loom.worker.commands import captures
 from loom.worker.commands.captures import Captures
@@ -36,13 +36,14 @@ async def pay(shop):
     WORLD.paid.append(shop)
 
 
-def play(function, *, strict=True, flaky=(), **deploy):
+def play(function, *, strict=True, flaky=(), rules=REPLAY, **deploy):
     """Return the status and the paid shops. After 15 minutes, a new worker replays with the values in `deploy`."""
     vars(WORLD).update(shops=SHOPS, key="k1", paid=[], flaky=set(flaky))
     workflow = loom.workflow(name="payout", strict=strict)(function)
 
     async def run():
         async with Loom() as env:
+            env.memory.rows.replay_rules = rules
             worker = env.work(workflow)
             await env.client.start(workflow.options(id="x"))
             await asyncio.sleep(900)
@@ -50,7 +51,7 @@ def play(function, *, strict=True, flaky=(), **deploy):
             vars(WORLD).update(deploy)
             env.work(workflow)
             await asyncio.sleep(3000)
-            return (await env.client.get("x")).display_status, sorted(WORLD.paid)
+            return (await env.client.get("x")).display_status, sorted(WORLD.paid, key=str)
 
     return run_virtually(run)
 
@@ -166,8 +167,9 @@ async def after(seconds, act):
 @pytest.mark.parametrize(
     "function", [gathers, pops, looks_up_between, moves_on_during_a_retry, moves_on_during_an_attempt, skips_columns]
 )
-def test_a_step_keeps_the_value_that_a_variable_had_at_the_call(function):
-    assert play(function, flaky=["berlin"]) == ("completed", SHOPS)
+@pytest.mark.parametrize("rules", [12, REPLAY])
+def test_a_step_keeps_the_value_that_a_variable_had_at_the_call(function, rules):
+    assert play(function, flaky=["berlin"], rules=rules) == ("completed", SHOPS)
 
 
 async def assigns_in_the_body(ctx):
@@ -199,38 +201,12 @@ async def iterates_with_waits(ctx):
     await asyncio.gather(*calls)
 
 
-async def assigns_during_endless_retries(ctx):
-    async def refuse():
-        raise loom.errors.RetryAfter(2000 if shop else 0)
-
-    shop = "berlin"
-    call = ctx.step("pay", refuse)
-    await ctx.sleep(1)
-    shop = "oslo"
-    await call
-
-
-def list_warnings(function):
-    with patch.object(findings, "_warned", {}):
-        play(function)
-        return [text for text in findings._warned if "has assigned" in str(text)]
-
-
 @pytest.mark.parametrize(
-    "function",
-    [
-        assigns_in_the_body,
-        assigns_in_the_condition,
-        iterates_with_waits,
-        moves_on_during_a_retry,
-        assigns_during_endless_retries,
-    ],
+    ("function", "shops"),
+    [(assigns_in_the_body, SHOPS), (assigns_in_the_condition, SHOPS[:1]), (iterates_with_waits, SHOPS)],
 )
-def test_a_variable_that_changes_under_an_open_step_is_named(function):
-    warnings = list_warnings(function)
-
-    assert warnings
-    assert all("`shop`" in text and "pass it as an argument" in text for text in warnings)
+def test_a_variable_that_changes_under_an_open_step_is_copied(function, shops):
+    assert play(function) == ("completed", shops)
 
 
 async def uses_the_latest_key(ctx):
@@ -241,8 +217,9 @@ async def uses_the_latest_key(ctx):
     await call
 
 
-def test_a_step_that_wants_the_latest_value_gets_it_under_strict():
-    assert play(uses_the_latest_key) == ("completed", ["new"])
+def test_a_step_that_wants_the_latest_value_only_gets_it_under_earlier_rules():
+    assert play(uses_the_latest_key) == ("completed", ["old"])
+    assert play(uses_the_latest_key, rules=12) == ("completed", ["new"])
 
 
 async def rotates_a_key(ctx):
@@ -313,11 +290,6 @@ def test_a_right_program_with_shared_or_changed_values_completes(function):
     assert play(function, key="k2") == ("completed", SHOPS)
 
 
-@pytest.mark.parametrize("function", [pops, skips_columns, rotates_a_key, stops_by_a_flag])
-def test_copied_variables_flags_and_ended_steps_cause_no_warning(function):
-    assert list_warnings(function) == []
-
-
 def test_loom_replay_finds_a_value_that_has_moved(tmp_path):
     program = tmp_path / "payouts.py"
     program.write_text(
@@ -350,10 +322,8 @@ def test_loom_replay_finds_a_value_that_has_moved(tmp_path):
 
 
 MOVED = partial(test_a_value_that_has_moved_to_another_call_blocks_before_a_second_payment, "closure")
-KEEPS = test_a_step_keeps_the_value_that_a_variable_had_at_the_call
+KEEPS = partial(test_a_step_keeps_the_value_that_a_variable_had_at_the_call, rules=12)
 RIGHT = test_a_right_program_with_shared_or_changed_values_completes
-NAMED = test_a_variable_that_changes_under_an_open_step_is_named
-SILENT = test_copied_variables_flags_and_ended_steps_cause_no_warning
 MUTANTS = (
     (
         WorkflowInstance,
@@ -366,16 +336,7 @@ MUTANTS = (
     (Captures, "take", "if last is not None:", "if False:", partial(KEEPS, moves_on_during_a_retry)),
     (Captures, "take", "if call.cells:", "if False:", partial(KEEPS, moves_on_during_an_attempt)),
     (Captures, "take", "last.digests.get(name)", "_digest(value)", partial(RIGHT, counts_in_a_dict)),
-    (WorkflowInstance, "_end_command", "if self.state.captures:", "if False:", partial(NAMED, assigns_in_the_body)),
-    (
-        WorkflowInstance,
-        "_mark_retried",
-        "is_last=False",
-        "is_last=True",
-        partial(NAMED, assigns_during_endless_retries),
-    ),
-    (captures._Call, "list_shared", "isinstance(each.value, bool)", "False", partial(SILENT, stops_by_a_flag)),
-    (captures, "_locate_cells", "name not in assigned", "True", partial(RIGHT, counts_in_a_variable)),
+    (captures, "_locate_cells", "name not in assigned", "True", partial(RIGHT, gets_results_by_nonlocal)),
 )
 
 

@@ -226,7 +226,7 @@ def test_a_task_that_is_awaited_after_all_is_not_listed(way, pause_s):
     assert (end.status, sorted(end.ledger), end.debts) == ("completed", ["charge a", "wait"], {})
 
 
-def test_a_return_after_a_failure_warns_and_why_names_both_steps():
+def test_under_earlier_rules_why_only_names_both_steps_after_a_caught_failure():
     async def order(ctx):
         await pay()
         try:
@@ -240,9 +240,7 @@ def test_a_return_after_a_failure_warns_and_why_names_both_steps():
         assert "after sold_out failed, and has kept charge" in (await env.client.why("w")).sentence
         assert await list_needs(env) == []
 
-    assert play(order, script=script) == End("completed", ["charge a", "mail"])
-    (warning,) = findings.take_warnings()
-    assert "`await sold_out()`: the workflow has returned after sold_out failed, so charge isn't undone" in warning
+    assert play(order, script=script, rules=12) == End("completed", ["charge a", "mail"])
 
 
 async def fail_beside_other_work(ctx):
@@ -284,8 +282,9 @@ def test_why_names_the_one_payment_that_a_failure_in_any_task_leaves(order):
         kept = [(each.count, each.text) for why in whys for each in why.reasons if each.code == "kept"]
         assert kept == [(1, "has returned after sold_out failed, and has kept charge")]
 
-    play(order, script=script)
-    assert len(findings.take_warnings()) == 1
+    play(order, script=script, rules=12)
+
+    assert play(order).debts == {"charge": "kept"} or order is fail_and_continue
 
 
 def test_why_still_names_the_payment_after_an_operator_has_settled_the_other_debts():
@@ -300,7 +299,7 @@ def test_why_still_names_the_payment_after_an_operator_has_settled_the_other_deb
             await env.client.dismiss("w", step=debt.step, reason="refunded by hand")
         assert "has kept charge" in (await env.client.why("w")).sentence
 
-    play(order, script=script)
+    play(order, script=script, rules=12)
 
 
 def test_a_workflow_that_goes_on_after_a_failure_gets_no_warning():

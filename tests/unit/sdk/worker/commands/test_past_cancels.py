@@ -236,7 +236,8 @@ def test_a_cleanup_outlasts_a_timeout_inside_it(past):
             await ctx.receive("packed")
         except asyncio.CancelledError:
             await PASTS[past](ctx)
-            await ctx.start_child(parcel, 0)
+            with ctx.unchecked():
+                await ctx.start_child(parcel, 0)
             raise
 
     _, effects = play(send_back, cancel_at=CANCEL_S)

@@ -89,8 +89,10 @@ async def busy(ctx):
     await ctx.sleep(2)
     with suppress(loom.StepFailed):
         async with ctx.saga():
-            await ctx.start_child(parcel)
-            do("never", 5 * MINUTE)
+            with ctx.unchecked():
+                await ctx.start_child(parcel)
+            with ctx.unchecked():
+                do("never", 5 * MINUTE)
             await asyncio.gather(helper(), sold_out())
     await do("goes on")
     await outside
@@ -235,7 +237,8 @@ def test_a_step_that_a_final_block_has_not_awaited_outlasts_a_later_failure():
     async def order(ctx):
         async with ctx.saga():
             await pay()
-            do("ship")
+            with ctx.unchecked():
+                do("ship")
         await sold_out()
 
     assert play(order, down={"ship": 5 * MINUTE}) == End("failed", ["charge a", "ship"])

@@ -87,10 +87,10 @@ async def caught_later(ctx):
 
 
 @pytest.mark.parametrize("order", [base_class, suppressed, around_a_saga, around_a_group, caught_later])
-def test_a_clause_that_misses_only_warns(order):
-    status, (warning,) = run(order)
+def test_a_clause_that_misses_blocks_if_that_is_sure(order):
+    status, (*_, warning) = run(order)
 
-    assert status == ("completed" if order is caught_later else "failed")
+    assert status == ("failed" if order is around_a_saga else "blocked")
     assert "`except" in warning or "`with suppress(ValueError" in warning
     assert "misses the ConnectionResetError of step optional" in warning
 
@@ -244,7 +244,7 @@ def test_a_right_program_raises_no_alarm(order, monkeypatch):
 
 def test_each_guard_is_needed(monkeypatch):
     with (
-        rewrite(missed_handlers, "_locate_missed", "isinstance(failed, classes)", "False"),
+        rewrite(missed_handlers, "_locate_missed", "if _catches(clause, failed, frame)", "if False"),
         pytest.raises(AssertionError),
     ):
         test_a_clause_that_catches_or_is_for_another_class_is_right()

@@ -37,7 +37,6 @@ from loom.kernel.text.events import why_blocked
 from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom.worker.mistakes import findings
-from loom.worker.run.owned_execution import WATCHED_RUNS
 from tests.fixtures.served_store import run_worker
 
 pytestmark = pytest.mark.filterwarnings("ignore:coroutine .* was never awaited")
@@ -256,8 +255,8 @@ MISTAKES = {
 }
 
 
-def make_order(action, world, **options):
-    @loom.workflow(**options)
+def make_order(action, world, strict=False, **options):
+    @loom.workflow(strict=strict, **options)
     async def order(ctx):
         await is_allowed()
         if inspect.isawaitable(result := action(ctx, world)):
@@ -548,15 +547,15 @@ def test_turning_strict_on_only_blocks_at_new_lines(world):
     assert name_line(action, 4) in reason
 
 
-@pytest.mark.parametrize(("strict", "count"), [(False, WATCHED_RUNS), (True, WATCHED_RUNS + 2)])
-def test_ordinary_worker_watches_the_first_runs_or_all_strict_ones(strict, count):
+@pytest.mark.parametrize(("strict", "count"), [(False, 0), (True, 12), (None, 12)])
+def test_ordinary_worker_only_watches_strict_workflows(strict, count):
     @loom.workflow(strict=strict)
     async def look(ctx):
         return sys.getprofile() is not None
 
     async def scenario():
         async with Loom() as env, run_worker(env.memory, [look]):
-            return [await (await env.client.start(look)).result() for _ in range(WATCHED_RUNS + 2)]
+            return [await (await env.client.start(look)).result() for _ in range(12)]
 
     assert sum(run_virtually(scenario)) == count
 

@@ -94,7 +94,7 @@ async def parcel(ctx, name: str = "parcel"):
     await asyncio.shield(do(f"ship {name}", 5 * MINUTE if name != "first" else 20))
 
 
-@loom.workflow
+@loom.workflow(strict=False)
 async def depot(ctx):
     await ctx.start_child(parcel)
     await sold_out()
@@ -123,7 +123,7 @@ def test_the_children_of_a_failed_child_end_before_the_undos():
 
 
 def test_a_run_without_undos_waits_for_no_child():
-    assert play(depot.function, parcel).seconds < MINUTE
+    assert play(depot.function, parcel, strict=False).seconds < MINUTE
 
 
 def test_undos_wait_for_no_abandoned_child():
@@ -139,7 +139,8 @@ def test_a_replacement_begins_after_the_children():
     async def order(ctx, is_new=False):
         if is_new:
             return await do("replacement")
-        await ctx.start_child(parcel)
+        with ctx.unchecked():
+            await ctx.start_child(parcel)
         return await ctx.sleep(HOUR)
 
     async def script(env):
@@ -191,7 +192,8 @@ def test_the_child_of_a_cleanup_outlasts_a_cancel(options):
         try:
             await ctx.sleep(HOUR)
         except asyncio.CancelledError:
-            await ctx.start_child(settle)
+            with ctx.unchecked():
+                await ctx.start_child(settle)
             raise
 
     end = play(order, settle, script=cancel_after(5), down={"recall": 2 * MINUTE}, **options)
@@ -203,7 +205,8 @@ def test_the_child_of_a_cleanup_outlasts_a_cancel(options):
 def test_steps_without_an_await_run_by_their_policies(options):
     async def order(ctx):
         for name in ("ship", "mail"):
-            do.options(rate=loom.Rate("post", 1, per=5 * MINUTE))(name)
+            with ctx.unchecked():
+                do.options(rate=loom.Rate("post", 1, per=5 * MINUTE))(name)
 
     assert play(order, down={"ship": MINUTE}, **options) == End("completed", ["mail", "ship"])
 
@@ -212,8 +215,10 @@ def test_steps_without_an_await_run_by_their_policies(options):
 def test_a_wait_of_the_ended_function_takes_no_message_from_the_next_run(rules):
     async def order(ctx, is_first=True):
         if is_first:
-            ctx.receive("item")
-            do("mail")
+            with ctx.unchecked():
+                ctx.receive("item")
+            with ctx.unchecked():
+                do("mail")
             ctx.continue_as_new(False)
         await do(await ctx.receive("item", timeout=HOUR))
 
@@ -226,7 +231,8 @@ def test_a_wait_of_the_ended_function_takes_no_message_from_the_next_run(rules):
 
 async def ship_later(ctx):
     await pay()
-    do("ship")
+    with ctx.unchecked():
+        do("ship")
 
 
 @warm_and_cold
@@ -245,7 +251,8 @@ def test_the_deadline_of_that_cancel_lists_the_step_that_it_drops(options):
 
 def test_a_function_that_swallows_its_cancel_lists_the_step_that_it_drops():
     async def order(ctx):
-        do("ship")
+        with ctx.unchecked():
+            do("ship")
         with suppress(asyncio.CancelledError):
             await ctx.sleep(HOUR)
 

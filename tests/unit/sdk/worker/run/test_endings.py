@@ -421,7 +421,7 @@ def test_returning_cancels_open_branches_but_finishes_running_steps():
         await asyncio.sleep(1)
         seen.append("quick")
 
-    @loom.workflow
+    @loom.workflow(strict=False)
     async def leave_branch(ctx: loom.Context) -> str:
         async def branch() -> None:
             try:

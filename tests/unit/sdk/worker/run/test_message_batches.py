@@ -91,7 +91,7 @@ async def test_a_thousand_messages_take_two_parks_and_few_calls(env):
 @pytest.mark.exhaustive
 @virtually
 async def test_a_batch_fills_beside_a_running_step(env):
-    @loom.workflow
+    @loom.workflow(strict=False)
     async def busy(ctx):
         ctx.step("long", asyncio.sleep, 500)
         return [
@@ -139,7 +139,7 @@ async def test_two_waits_for_one_name_share_no_message(env):
 
 @virtually
 async def test_a_withdrawn_request_leaves_the_batch(env):
-    @loom.workflow
+    @loom.workflow(strict=False)
     async def busy(ctx):
         ctx.step("long", asyncio.sleep, 100)
         return await ctx.receive_many("click", within=20)

@@ -101,7 +101,7 @@ def test_messages_that_arrive_at_any_time_keep_their_order(seed):
 def test_a_message_that_arrives_during_a_read_is_not_overtaken():
     """Both messages arrive just after the worker has found the inbox empty, and before its next call."""
 
-    @loom.workflow
+    @loom.workflow(strict=False)
     async def busy(ctx):
         ctx.step("nap", nap, 5)
         return (await ctx.receive(NAMES)).name

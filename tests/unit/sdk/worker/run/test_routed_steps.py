@@ -106,9 +106,9 @@ def make(function, **options):
     return loom.workflow(name="job", **options)(function)
 
 
-async def start(env, function, *steps, **options):
+async def start(env, function, *steps, strict=None, **options):
     """Start `job`, with workers for it and for these steps."""
-    job = make(function)
+    job = make(function, strict=strict)
     env.work(job, *steps, **options)
     return await env.client.start(job.options(id="job"))
 
@@ -265,7 +265,7 @@ async def test_a_failure_has_the_members_and_attempts_of_a_local_one(env, troubl
                 members = (error.name, error.type_name, error.message, error.details, error.is_bug)
                 seen.append((*members, "in act" in error.traceback))
 
-    job = make(job, retry=loom.Retry(3, non_retryable=(Declined,)))
+    job = make(job, retry=loom.Retry(3, non_retryable=(Declined,)), strict=False)
     env.work(job, train, warm=WARM)
     await (await env.client.start(job.options(id="job"))).result()
 
@@ -423,7 +423,8 @@ async def test_a_rerun_of_all_failures_leaves_out_the_children_of_steps(env):
 @virtually
 async def test_an_unawaited_step_ends_before_its_execution_and_in_each_run(env):
     async def job(ctx, last=False):
-        train("a", HOUR)
+        with ctx.unchecked():
+            train("a", HOUR)
         if not last:
             ctx.continue_as_new(True)
 
@@ -438,7 +439,7 @@ async def test_a_bug_blocks_and_the_steps_run_again_after_one_resume(env):
         return await asyncio.gather(train("a"), train("b", 100))
 
     broken.update({"a bug", "b bug"})
-    execution = await start(env, job, train)
+    execution = await start(env, job, train, strict=False)
     await env.until("job", "blocked")
     await asyncio.sleep(HOUR)
     assert "train: TypeError" in (await env.client.why("job")).sentence
@@ -701,7 +702,7 @@ async def test_a_rerun_waits_for_a_running_step_and_keeps_its_result(env):
         return await asyncio.gather(train("a", HOUR), note("b"))
 
     broken.add("b bug")
-    await start(env, job, train)
+    await start(env, job, train, strict=False)
     await env.until("job", "blocked")
     broken.clear()
     with suppress(IllegalTransition):

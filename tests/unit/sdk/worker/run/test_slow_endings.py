@@ -42,12 +42,14 @@ async def failing(ctx):
 
 
 async def returning(ctx):
-    do("mail", 10)
+    with ctx.unchecked():
+        do("mail", 10)
 
 
 async def continuing(ctx):
     if not Bank.current.entries:
-        do("mail", 10)
+        with ctx.unchecked():
+            do("mail", 10)
         await ctx.continue_as_new()
 
 
@@ -71,7 +73,8 @@ def test_a_start_joins_a_run_that_continues_as_new():
 
 def test_a_start_joins_a_run_that_a_bug_will_block():
     async def order(ctx):
-        do("mail", 10)
+        with ctx.unchecked():
+            do("mail", 10)
         await do("work")
         return {}["price"]
 

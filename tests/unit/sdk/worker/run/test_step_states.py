@@ -81,7 +81,8 @@ class Scene:
         if self.state in (StepState.RATE, StepState.BUDGET):
             ctx.budget(1, "usd")
             await step(is_forerunner=True)  # uses up the rate or the budget
-        ctx.step("busy", asyncio.sleep, self.delay_s if self.state is StepState.PLACE else BUSY_S)
+        with ctx.unchecked():
+            ctx.step("busy", asyncio.sleep, self.delay_s if self.state is StepState.PLACE else BUSY_S)
         future = None if self.state is StepState.READY else self.call(step)
         with suppress(asyncio.CancelledError):  # in a handler, each step would be a cleanup
             await ctx.sleep(END_S)

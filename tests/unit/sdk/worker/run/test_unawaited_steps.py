@@ -98,7 +98,7 @@ def test_in_such_a_run_a_strict_workflow_waits():
 
 @pytest.mark.parametrize("rules", [12, REPLAY])
 def test_a_run_without_the_mark_waits_for_the_step(rules):
-    assert play(locked, rules=rules).seconds >= HOUR / 2
+    assert play(locked, strict=False, rules=rules).seconds >= HOUR / 2
 
 
 async def list_needs(env):
@@ -129,7 +129,7 @@ def test_why_names_the_wait_and_its_advice_ends_it():
         await asyncio.sleep(MINUTE)
         assert ((await env.client.get("w")).status, await list_notes(env)) == ("completed", ())
 
-    assert play(locked, script=script) == End("completed", ["work"])
+    assert play(locked, strict=False, script=script) == End("completed", ["work"])
 
 
 @pytest.mark.exhaustive(every=3)
@@ -145,7 +145,7 @@ def test_a_parked_wait_is_named_too(options):
         await env.until("w", "completed")
         assert await list_notes(env) == ()
 
-    assert play(order, script=script, down={"mail": 15 * MINUTE}, **options) == End("completed", ["mail"])
+    assert play(order, strict=False, script=script, down={"mail": 15 * MINUTE}, **options) == End("completed", ["mail"])
 
 
 MUTANTS = {

@@ -99,7 +99,7 @@ def test_a_step_that_nobody_awaits_still_runs():
     """The call itself asks for the step, like every `ctx` call."""
     till = Till("till")
 
-    @loom.workflow
+    @loom.workflow(strict=False)
     async def forget(ctx: loom.Context) -> None:
         till.charge(5)  # type: ignore[unused-coroutine]
         await ctx.sleep(1)

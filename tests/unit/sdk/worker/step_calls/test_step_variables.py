@@ -189,7 +189,7 @@ def test_a_wrong_hook_fails_the_step_instead_of_making_up_a_result(happened, kin
     async def fail_async():
         fail()
 
-    @loom.workflow(retry=None)
+    @loom.workflow(retry=None, strict=False)
     async def bill(ctx: loom.Context) -> str:
         try:
             return repr(await ctx.step("fail", fail if kind == "sync" else fail_async))

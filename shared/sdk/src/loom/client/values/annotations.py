@@ -10,12 +10,11 @@ import sys
 from collections.abc import AsyncGenerator, AsyncIterable, AsyncIterator, Awaitable, Callable, Coroutine
 from contextlib import suppress
 from types import GenericAlias, SimpleNamespace
-from typing import Annotated, Any, get_args, get_origin, get_type_hints
+from typing import Any, get_args, get_origin, get_type_hints
 from weakref import WeakKeyDictionary
 
 from pydantic import TypeAdapter
 from pydantic.errors import PydanticUserError
-from pydantic.fields import FieldInfo
 
 if sys.version_info >= (3, 14):  # it evaluates annotations when they are read, which raises for unknown names
     from annotationlib import Format
@@ -29,7 +28,6 @@ else:
 logger = logging.getLogger("loom.client.payloads")
 
 _resolved: WeakKeyDictionary[Any, dict[str, tuple[Any, Any]]] = WeakKeyDictionary()  # weak: closures come and go
-_CONSTRAINING = ("annotated_types", "pydantic.types", "pydantic.functional_validators")
 
 
 def read_result_type(function: Callable[..., Any]) -> Any:
@@ -59,19 +57,6 @@ def read_annotation(owner: Any, name: str, *, with_extras: bool = False) -> Any:
         found = ((each, annotations[name]) for each in definitions if name in (annotations := _list_annotations(each)))
         known[name] = next((_resolve(*definition, name) for definition in found), (Any, Any))
     return known[name][with_extras]
-
-
-def has_constraints(annotation: Any) -> bool:
-    """Return whether an annotation or a part of it has extras that pydantic would check or apply."""
-    if get_origin(annotation) is Annotated and any(map(_is_constraint, annotation.__metadata__)):
-        return True
-    return any(map(has_constraints, get_args(annotation)))
-
-
-def _is_constraint(extra: Any) -> bool:
-    if isinstance(extra, FieldInfo):
-        return bool(extra.metadata)
-    return type(extra).__module__ in _CONSTRAINING
 
 
 def _locate_definition(owner: Any) -> Any:

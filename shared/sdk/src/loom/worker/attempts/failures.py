@@ -60,6 +60,10 @@ class FailedAttempt:
     """The step's process has lacked memory."""
     at_bug: AtBug = "retry"
     blocks_on_bug: bool = True
+    is_bad_item: bool = False
+    """One bad row may have caused the error, a map collects it, and no undo is at stake."""
+    is_malformed_answer: bool = False
+    """The step has got a text that doesn't fit its model, and may ask again."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -127,7 +131,9 @@ def _decide_end(failed: FailedAttempt) -> Block | Fail | None:
     elif is_declared_final(retry, error):
         blocks = False
     elif failed.at_bug != "retry" and is_bug(error):
-        blocks = failed.at_bug == "block"
+        if failed.is_malformed_answer and not retry._is_spent(failed.number, error, failed.failing_ms):
+            return None
+        blocks = failed.at_bug == "block" and not failed.is_bad_item
     elif failed.waiting is not None and failed.waiting.left_ms > 0 and not is_given_up(error):
         return None
     elif retry._is_spent(failed.number, error, failed.failing_ms):

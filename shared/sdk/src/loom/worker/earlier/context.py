@@ -4,16 +4,19 @@ from __future__ import annotations
 
 import asyncio
 import copy
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import AbstractAsyncContextManager
 from dataclasses import replace
+from types import CellType, CodeType
 from typing import Any
 
 from loom.client.values.annotations import read_signature
 from loom.ids import Instant
 from loom.kernel.model.replay_flags import ReplayRules
 from loom.misuse import misuse
-from loom.worker.commands.commands import BeginChild, ChildRequest
+from loom.worker.commands.captures import Captures
+from loom.worker.commands.commands import BeginChild, ChildRequest, Command
+from loom.worker.commands.loop_variables import find_loop_variables
 from loom.worker.commands.names import ID_CHARS_MAX
 from loom.worker.commands.patches import TOLERANT, Patches
 from loom.worker.context import ChildHandle, Context
@@ -82,10 +85,26 @@ class EarlierState(WorkflowState):
             return super().read_clock()
         return self.now
 
+    def _make_captures(self) -> Captures:
+        return super()._make_captures() if self._rules.is_safe_by_default else SharingCaptures()
+
+    def may_fail_for_data(self, step: Command) -> bool:
+        return self._rules.is_safe_by_default and super().may_fail_for_data(step)
+
+    def may_ask_again(self, step: Command) -> bool:
+        return self._rules.is_safe_by_default and super().may_ask_again(step)
+
     def make_child_key(self, key: str) -> str:
         if self._rules.numbers_child_keys:
             return super().make_child_key(key)
         return key
+
+
+class SharingCaptures(Captures):
+    """Only copies the variables of `for` loops, so that a retry gets the latest value of any other variable."""
+
+    def _choose_copies(self, cells: Mapping[str, CellType], code: CodeType) -> set[str]:
+        return cells.keys() & find_loop_variables(code)
 
 
 class Tolerance:

@@ -13,8 +13,10 @@ from loom.kernel.model.replay_flags import ReplayRules, rules_of
 from loom.kernel.model.replay_rules import REPLAY
 from loom.worker.commands.commands import Command
 from loom.worker.commands.debts import Debts
+from loom.worker.earlier.checks import LenientChecks
 from loom.worker.earlier.commands import EarlierCancels, EarlierCommands
 from loom.worker.earlier.context import EarlierContext, EarlierState
+from loom.worker.earlier.kept_payments import UnlistingDebts
 from loom.worker.earlier.loop import EarlierLoop
 from loom.worker.earlier.messages import ListedMessages
 from loom.worker.earlier.undos import UnloggedDebts
@@ -22,6 +24,7 @@ from loom.worker.earlier.untyped_values import UnrecordedDefaults, UntypedConver
 from loom.worker.earlier.values import EarlierConverter
 from loom.worker.event_loop.tasks import WorkflowTask
 from loom.worker.registry import Workflow
+from loom.worker.replay.checks import Checks
 from loom.worker.replay.defaults import Defaults
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.replay.leftovers import Leftovers
@@ -43,14 +46,21 @@ def _choose_parts(rules: ReplayRules) -> Parts:
         converter=partial(EarlierConverter if rules.keeps_types else UntypedConverter, rules),
         defaults=Defaults if rules.keeps_types else UnrecordedDefaults,
         commands=partial(EarlierCommands, rules),
-        debts=Debts if rules.keeps_debts else UnloggedDebts,
+        debts=_choose_debts(rules),
         cancels=partial(EarlierCancels, rules),
         state=partial(EarlierState, rules),
         context=partial(EarlierContext, rules),
+        checks=Checks if rules.is_safe_by_default else LenientChecks,
         leftovers=Leftovers if rules.ends_in_order else UnshieldedLeftovers,
         matcher=EarlierMatcher if rules.renews_cleanups else KeyKeepingMatcher,
         unread=UnreadMessages if rules.is_safe_by_default else ListedMessages,
     )
+
+
+def _choose_debts(rules: ReplayRules) -> type[Debts]:
+    if not rules.keeps_debts:
+        return UnloggedDebts
+    return Debts if rules.is_safe_by_default else UnlistingDebts
 
 
 class EarlierInstance(WorkflowInstance):

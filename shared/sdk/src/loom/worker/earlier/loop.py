@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import asyncio
 from collections.abc import Callable
 from types import FrameType
 from typing import Any
 
 from loom.kernel.model.replay_flags import ReplayRules
 from loom.worker.event_loop.loop import WorkflowLoop
-from loom.worker.event_loop.tasks import CancelCount, WorkflowTask, Wrapped
+from loom.worker.event_loop.tasks import CancelCount, WorkflowFuture, WorkflowTask, Wrapped
 
 OBSERVER_ADVICE = " (an observer such as Sentry may have shifted the ids of the agent: restore its earlier setting)"
 
@@ -28,6 +29,15 @@ class EarlierLoop(WorkflowLoop):
             self._cancel_count = LastingCancels
         if not rules.converts_libraries:
             self.library_conversions: dict[str, Any] = {}  # `libraries.unwrap` looks for this
+
+    def is_on(self, option: bool | None) -> bool:
+        if self._rules.is_safe_by_default:
+            return super().is_on(option)
+        return bool(option)
+
+    def _pass_on_cancel(self, call: WorkflowFuture, task: asyncio.Future[Any]) -> None:
+        if self._rules.is_safe_by_default:
+            super()._pass_on_cancel(call, task)
 
     def take_agent_branch(self) -> str | None:
         if self._rules.numbers_agents:

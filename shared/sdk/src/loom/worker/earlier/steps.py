@@ -33,7 +33,7 @@ class EarlierSteps(Steps):
         assert isinstance(owned.instance, EarlierInstance)
         self._rules = owned.instance.rules
         self._undos = owned.instance.undos
-        self._skips_unawaited = owned.head.skips_unawaited and not owned.workflow.strict
+        self._skips_unawaited = owned.head.skips_unawaited and not owned.instance.is_strict
         if not self._rules.ends_in_order:
             self._fates = UNORDERED_FATES
 

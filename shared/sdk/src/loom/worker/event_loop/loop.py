@@ -31,8 +31,8 @@ from loom.worker.event_loop.message_futures import MessageFuture, MessageTask, l
 from loom.worker.event_loop.tasks import CancelCount, Resumed, WorkflowFuture, WorkflowTask, Wrapped
 from loom.worker.event_loop.threaded import describe_function, locate_call_of_anyio
 from loom.worker.mistakes.finalizers import is_finalizing
-from loom.worker.mistakes.findings import UNCHECKED, Findings, warn
-from loom.worker.mistakes.own_code import Line, locate_line, make_location, walk_callers
+from loom.worker.mistakes.findings import UNCHECKED, Findings
+from loom.worker.mistakes.own_code import make_location, walk_callers
 
 if TYPE_CHECKING:
     from loom.worker.mistakes.watcher import Watcher
@@ -105,6 +105,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
     def __init__(self) -> None:
         self.failed: list[WorkflowFuture | WorkflowTask] = []  # the function may not have read their errors
         self.failed_in_waits: list[WorkflowFuture | WorkflowTask] = []  # likewise, but `ctx.wait` has waited for them
+        self.hidden_failures: list[tuple[WorkflowFuture | WorkflowTask, Frame]] = []  # no code can read these errors
         self.awaited_messages: list[MessageFuture] = []  # those that the function has begun to await with this event
         self.tied_messages: list[list[MessageFuture | MessageTask]] = []  # those that a race has returned together
         self.failed_branches: set[str] = set()
@@ -119,6 +120,10 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         self._children: defaultdict[str, int] = defaultdict(int)
         self._numbers = itertools.count()
         self._refusals = 0
+
+    def is_on(self, option: bool | None) -> bool:
+        """Return whether a workflow's `strict` or `constraints` applies. None stands for an omitted option."""
+        return option is not False
 
     def start(self, coroutine: Coroutine[Any, Any, Any]) -> WorkflowTask:
         """Create the main task, branch `0`. Call its `cancel()` for a cancel request."""
@@ -259,7 +264,7 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
         return (self.is_replaying or self.is_detached) and asyncio._get_running_loop() is self
 
     def track_error(self, error: BaseException) -> None:
-        """Remember an error that the function is about to get, for the warning about clauses that miss it."""
+        """Remember an error that the function gets or passes on, to find the clauses that miss it."""
         if self.findings:
             self.findings.raised.append(error)
 
@@ -345,9 +350,14 @@ class WorkflowLoop(_Abstract):  # type: ignore[misc]
             task.is_unchecked = UNCHECKED.get()
         self._open[task.branch] = task
         task.add_done_callback(self._forget)
-        if call is not None and not UNCHECKED.get():
-            task.add_done_callback(partial(_warn_of_early_cancel, call, locate_line(sys._getframe())))
+        if call is not None:
+            task.add_done_callback(partial(self._pass_on_cancel, call))
         return task
+
+    def _pass_on_cancel(self, call: WorkflowFuture, task: asyncio.Future[Any]) -> None:
+        """A task only passes its cancel on to what it awaits, and before its first turn it awaits nothing."""
+        if task.cancelled() and not call.done():
+            call.cancel()
 
     def _name_branch(self) -> str:
         parent = self.current_branch()
@@ -454,16 +464,6 @@ def _choose_task(coroutine: Coroutine[Any, Any, Any], call: WorkflowFuture | Non
     if getattr(coroutine, "__qualname__", "") == "Context.approval":  # its module stands on this one
         return partial(MessageTask, coroutine, None)
     return partial(WorkflowTask, coroutine)
-
-
-def _warn_of_early_cancel(call: WorkflowFuture, line: Line | None, task: asyncio.Future[Any]) -> None:
-    """A task only passes its cancel on to what it awaits, and before its first turn it awaits nothing."""
-    if task.cancelled() and not call.done() and line is not None:
-        warn(
-            "this task was cancelled before it had begun, so its step or wait goes on: keep the future that the call "
-            "returns, and cancel that instead of a task",
-            make_location(*line),
-        )
 
 
 def _is_of_task(callback: object) -> bool:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import sys
 from collections.abc import AsyncIterator, Callable, Iterable
 from contextlib import asynccontextmanager
 from functools import partial
@@ -13,6 +14,7 @@ from loom.worker.event_loop.interest import track_race
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.event_loop.message_futures import mark_read
 from loom.worker.event_loop.tasks import WorkflowFuture, WorkflowTask
+from loom.worker.mistakes.missing_awaits import locate_blind_wait
 
 Members = list[asyncio.Future[Any]]
 SLEEP_OF_TIMEOUT = "_loom_sleep"  # the attribute of a TimeoutError with the sleep that has caused it
@@ -60,6 +62,7 @@ async def wait(
     `is_of_user`: the workflow function gets the members, and should read their errors.
     """
     left = len(members)
+    unread: list[WorkflowFuture | WorkflowTask] = []
 
     def is_enough(_: int, member: asyncio.Future[Any]) -> bool:
         nonlocal left
@@ -71,6 +74,7 @@ async def wait(
         ):
             # `exception()` gives the same answer, but asyncio would take that call for the function's own read.
             cast(WorkflowLoop, member.get_loop()).failed_in_waits.append(member)
+            unread.append(member)
             failed = True
         else:
             failed = not member.cancelled() and member.exception() is not None
@@ -88,6 +92,8 @@ async def wait(
         track_race(members)
         if sleep:
             sleep.cancel()
+    if unread and (location := locate_blind_wait(sys._getframe())):
+        cast(WorkflowLoop, unread[0].get_loop()).hidden_failures += [(member, location) for member in unread]
     done = [member for member in members if member.done()]
     mark_read(done)
     if len(done) > 1 and return_when == asyncio.FIRST_COMPLETED:

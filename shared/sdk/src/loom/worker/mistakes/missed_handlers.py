@@ -10,15 +10,32 @@ import traceback
 from collections.abc import Iterator
 from functools import lru_cache
 from types import CodeType, FrameType
+from typing import NamedTuple
 
 from loom.errors import ChildFailed, ExecutionFailed, MessageTimeout, StepFailed
 from loom.kernel.text.tracebacks import Frame
 from loom.worker.mistakes.own_code import OwnCode, make_location
 from loom.worker.mistakes.sources import evaluate, read_source
 
+_PLAIN_METHODS = ("step", "run_child", "gather", "receive", "receive_many", "request", "approval", "send", "sleep")
+"""The methods of `ctx` that run none of the user's code in the workflow function, and raise no TimeoutError."""
 
-def list_missed(error: BaseException, own: OwnCode) -> Iterator[tuple[str, Frame]]:
-    """Yield a warning and a line for each such clause that the error has passed so far."""
+
+class Miss(NamedTuple):
+    """A clause that an error has passed. `is_sure`: the clause can't be meant for another error."""
+
+    text: str
+    location: Frame
+    is_sure: bool
+
+
+class _Clause(NamedTuple):
+    names: list[ast.expr]  # a bare `except` has none
+    statement: ast.Try | ast.TryStar | ast.With
+
+
+def list_missed(error: BaseException, own: OwnCode) -> Iterator[Miss]:
+    """Yield each such clause that the error has passed so far."""
     errors = error.exceptions if isinstance(error, BaseExceptionGroup) else (error,)
     for raised in errors:
         for frame, line in traceback.walk_tb(error.__traceback__):
@@ -26,15 +43,63 @@ def list_missed(error: BaseException, own: OwnCode) -> Iterator[tuple[str, Frame
                 yield missed
 
 
-def _locate_missed(failed: BaseException, frame: FrameType, line: int) -> tuple[str, Frame] | None:
-    for names in _list_handlers(frame.f_code, line, frame.f_code.co_filename):
-        classes = tuple(cls for name in names for cls in _list_classes(evaluate(name, frame)))
-        if not names or isinstance(failed, classes):
+def _locate_missed(failed: BaseException, frame: FrameType, line: int) -> Miss | None:
+    clauses = _list_handlers(frame.f_code, line, frame.f_code.co_filename)
+    for clause in clauses:
+        if _catches(clause, failed, frame):
             return None
-        for cls in classes:
+        for cls in _evaluate_classes(clause, frame):
             if reason := _why_missed(failed, cls):
-                return f"this clause misses {reason}", make_location(frame.f_code, names[0].lineno)
+                # If a later clause of the same `try` catches the error, the author has thought of it.
+                is_caught = any(_catches(each, failed, frame) for each in clauses if each.statement is clause.statement)
+                is_sure = not is_caught and not _may_raise(clause.statement.body, cls, frame)
+                return Miss(
+                    f"this clause misses {reason}", make_location(frame.f_code, clause.names[0].lineno), is_sure
+                )
     return None
+
+
+def _catches(clause: _Clause, error: BaseException, frame: FrameType) -> bool:
+    return not clause.names or isinstance(error, _evaluate_classes(clause, frame))
+
+
+def _evaluate_classes(clause: _Clause, frame: FrameType) -> tuple[type[BaseException], ...]:
+    return tuple(cls for name in clause.names for cls in _list_classes(evaluate(name, frame)))
+
+
+def _may_raise(body: list[ast.stmt], cls: type[BaseException], frame: FrameType) -> bool:
+    """Return whether these statements may raise the class in another way than through a failed step or wait."""
+    nodes = [node for statement in body for node in ast.walk(statement)]
+    if any(isinstance(node, ast.Raise) for node in nodes):
+        return True
+    if issubclass(cls, ConnectionError):  # a workflow function makes no connections
+        return False
+    for node in nodes:
+        match node:
+            case ast.Call(function) if not _is_of_loom(function, frame):
+                return True
+            case ast.Await(awaited) if not isinstance(awaited, ast.Call):  # a task may run any code
+                return True
+            case ast.Subscript() if issubclass(cls, LookupError):
+                return True
+            case ast.BinOp() if issubclass(cls, ArithmeticError):
+                return True
+    return False
+
+
+def _is_of_loom(function: ast.expr, frame: FrameType) -> bool:
+    """Return whether a call of this expression only runs a step or a child, or waits."""
+    match function:
+        case ast.Call(ast.Attribute(step, "options")) | ast.Attribute(step, "options"):
+            return _is_of_loom(step, frame)
+        case ast.Attribute(owner, method) if method in _PLAIN_METHODS:
+            return _is_made_by_loom(evaluate(owner, frame))
+    called = evaluate(function, frame)
+    return callable(called) and _is_made_by_loom(called)
+
+
+def _is_made_by_loom(value: object) -> bool:
+    return type(value).__module__.startswith("loom.")
 
 
 def _why_missed(error: BaseException, cls: type[BaseException]) -> str | None:
@@ -73,15 +138,15 @@ def _covers(cls: type[BaseException], name: str) -> bool:
 
 
 @lru_cache(maxsize=4096)
-def _list_handlers(code: CodeType, line: int, file: str) -> list[list[ast.expr]]:
-    """Return the classes of each clause around a line, the innermost first. A bare `except` has none."""
+def _list_handlers(code: CodeType, line: int, file: str) -> list[_Clause]:
+    """Return the clauses around a line, the innermost first."""
     source, found = read_source(file), []
     for parent, child in source.walk_outwards(source.locate_statement(line)):
         if isinstance(parent, ast.Try | ast.TryStar) and child in parent.body:
-            found += [_split(handler.type) for handler in parent.handlers]
+            found += [_Clause(_split(handler.type), parent) for handler in parent.handlers]
         elif isinstance(parent, ast.With):
             calls = (item.context_expr for item in parent.items if isinstance(item.context_expr, ast.Call))
-            found += [call.args for call in calls if ast.unparse(call.func).endswith("suppress")]
+            found += [_Clause(call.args, parent) for call in calls if ast.unparse(call.func).endswith("suppress")]
     return found
 
 

@@ -8,8 +8,9 @@ from functools import lru_cache
 from types import CodeType, CoroutineType, FrameType
 from typing import Any
 
+from loom.kernel.text.tracebacks import Frame
 from loom.worker.mistakes.findings import Findings, Mistake
-from loom.worker.mistakes.own_code import make_location, name_module
+from loom.worker.mistakes.own_code import make_location, name_module, walk_callers
 from loom.worker.mistakes.sources import Use, read_source
 
 _DROPPED = "the workflow goes on without waiting for this call: write `await`, or use asyncio.create_task"
@@ -64,6 +65,26 @@ def check_variables(findings: Findings, frame: FrameType) -> None:
 def is_statement(frame: FrameType) -> bool:
     """Return whether the source shows that this frame ignores the result of its running call."""
     return _find_use(ast.Call, frame.f_code, frame.f_lasti, frame.f_code.co_filename) is Use.DROPPED
+
+
+def locate_blind_wait(frame: FrameType) -> Frame | None:
+    """Return the user's line of the `ctx.wait` that ends in this frame, if no code can look at its members."""
+    caller = next((each for each in walk_callers(frame) if not name_module(each).startswith("loom.")), None)
+    if caller is None:
+        return None
+    code = caller.f_code
+    source = read_source(code.co_filename)
+    wait = source.locate(ast.Await, code, caller.f_lasti)
+    if wait is None or source.find_use(wait) is not Use.DROPPED:
+        return None
+    match wait:
+        case ast.Await(ast.Call(args=[ast.List(members) | ast.Tuple(members)])):
+            is_blind = all(isinstance(each, ast.Call) for each in members)
+        case ast.Await(ast.Call(args=[ast.ListComp(member) | ast.GeneratorExp(member)])):
+            is_blind = isinstance(member, ast.Call)
+        case _:
+            is_blind = False  # a variable may have the members
+    return make_location(code, caller.f_lineno) if is_blind else None
 
 
 def _locate_caller(frame: FrameType | None) -> FrameType | None:

@@ -34,7 +34,6 @@ class Stopped(BaseException):
 class Watcher:
     """Watches the tasks of one workflow function, on the worker's thread. `on_leave` gets each coroutine's frame."""
 
-    is_on = True
     has_read_replay_flag = False
     on_leave: Callable[[FrameType], None] | None = None
 
@@ -49,7 +48,7 @@ class Watcher:
 
     def call(self, function: Callable[..., T], *args: Any) -> T:
         """Call the function under watch, unless a profiler is running. A thread has only one profile function."""
-        if not self.is_on or self._is_watching:
+        if self._is_watching:
             return function(*args)
         if sys.getprofile() is not None:
             if self._findings.is_strict:
@@ -78,19 +77,17 @@ class Watcher:
 
     def check_future(self, *, may_be_dropped: bool) -> None:
         """Check that the user's code may await the future of the command that it is making."""
-        if self.is_on:
-            missing_awaits.check_future(self._findings, sys._getframe(1), may_be_dropped=may_be_dropped)
-            self.check_replay_flag()
+        missing_awaits.check_future(self._findings, sys._getframe(1), may_be_dropped=may_be_dropped)
+        self.check_replay_flag()
 
     def check_replay_flag(self) -> None:
         """Check that the user's running call doesn't depend on `ctx.is_replaying`."""
-        if self.is_on and self.has_read_replay_flag:
+        if self.has_read_replay_flag:
             replay_flag.check_command(self._findings, sys._getframe(1))
 
     def check_child(self) -> None:
         """Check that the caller of `ctx.start_child` keeps the child's handle."""
-        if self.is_on:
-            missing_awaits.check_child(self._findings, sys._getframe(1))
+        missing_awaits.check_child(self._findings, sys._getframe(1))
 
     def _profile(self, frame: FrameType, event: str, called: Any) -> None:
         if event == "c_call":

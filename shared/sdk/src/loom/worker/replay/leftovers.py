@@ -6,7 +6,7 @@ second cancel would drop the cleanups.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 from loom.kernel.model.command_ids import iterate_branches
 from loom.worker.commands.commands import WAITS, AwaitMessage, Command, Sleep
@@ -32,12 +32,17 @@ class Leftovers:
         self._awaited: list[WorkflowTask] = []
         self._rounds = 0
 
-    def wind_down(self) -> bool:
-        """Cancel the tasks level by level, and return whether all cleanups are over. The loop must be idle."""
+    def wind_down(self, is_busy: Callable[[WorkflowTask], bool] | None = None) -> bool:
+        """Cancel the tasks level by level, and return whether all cleanups are over. The loop must be idle.
+
+        `is_busy`: returns whether a task is left alone for now.
+        """
         while not self._is_waiting():
             self._awaited = self._list_topmost()
             unaware = [task for task in self._awaited if not task.is_cleaning_up]
             spared = {task for task in unaware if task.is_shielded and self._is_working(task)}
+            if is_busy is not None:
+                spared.update(filter(is_busy, unaware))
             unaware = [task for task in unaware if task not in spared]
             if not unaware or self._rounds == ROUNDS_MAX:
                 return not spared and not self._is_waiting()

@@ -12,6 +12,7 @@ from loom.worker.commands.commands import Commands
 from loom.worker.commands.debts import Debts
 from loom.worker.context import Context
 from loom.worker.event_loop.loop import WorkflowLoop
+from loom.worker.replay.checks import Checks
 from loom.worker.replay.defaults import Defaults
 from loom.worker.replay.leftovers import Leftovers
 from loom.worker.replay.reruns.matcher import Matcher
@@ -33,6 +34,7 @@ class Parts:
     cancels: Callable[..., Cancels] = Cancels
     state: Callable[..., WorkflowState] = WorkflowState
     context: Callable[..., Context] = Context
+    checks: Callable[..., Checks] = Checks
     leftovers: Callable[..., Leftovers] = Leftovers
     matcher: Callable[..., Matcher] = Matcher
     unread: Callable[..., UnreadMessages] = UnreadMessages

@@ -36,7 +36,7 @@ def describe_workflow(workflow: Workflow[..., Any]) -> c.WorkflowDescription:
     parameters = list(read_signature(workflow.function).parameters.values())
     if parameters and parameters[0].kind is not Parameter.VAR_POSITIONAL:
         del parameters[0]  # the context
-    extras = bool(workflow.constraints)
+    extras = workflow.constraints is not False
     annotations = {each.name: read_annotation(workflow.function, each.name, with_extras=extras) for each in parameters}
     schemas, definitions = _generate(annotations, "validation")
     results, result_definitions = _generate({"": workflow.result_type}, "serialization")
