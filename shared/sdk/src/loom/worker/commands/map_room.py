@@ -14,6 +14,8 @@ _EVENTS = {"step": 2, "send": 2, "emit": 2, "announce": 2, "child": 3, "attach":
 _EVENTS["routed"] = 4  # a step with a queue
 """The fewest events of a command, by its type. Other types have one."""
 
+EVENTS_MAX = max(_EVENTS.values())  # that `locate_overfull_calls` counts for one call
+
 _PARK_EVENTS = 3  # the park, its answer and the map's progress
 _PARKING = ("child", "attach", "routed")
 
