@@ -149,7 +149,7 @@ def test_the_summary_lists_a_block_that_a_test_has_slept_through(tmp_path: Path)
 def test_centuries_pass_at_once():
     """A wait sets one timer, however long it is."""
 
-    @loom.workflow
+    @loom.workflow(strict=False)
     async def patient(ctx: loom.Context) -> int:
         for _ in range(5):
             await ctx.sleep(50 * YEAR_S)

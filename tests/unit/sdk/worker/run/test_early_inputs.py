@@ -118,7 +118,7 @@ STEPS = {
 }
 
 
-@loom.workflow
+@loom.workflow(strict=False)
 async def bills(ctx, how: str = ""):
     """Pay each bill with the time of its arrival, then park, so that a replay compares the arguments."""
     step = STEPS.get(how, pay)
