@@ -50,7 +50,7 @@ async def book_train(city: str) -> str:
     return f"your train to {city} is booked"
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def travel(ctx: loom.Context, wish: str) -> str:
     """Run the agent as usual."""
     return (await agent.run(wish)).output

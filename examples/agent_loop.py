@@ -24,7 +24,7 @@ async def book_train(city: str) -> str:
 agent = PlainAgent(AsyncOpenAI(), name="travel", needs_approval=[book_train], stream=True, transcript=True)
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def travel(ctx: loom.Context, wish: str) -> str:
     """Ask the model and run its tools, until it has an answer."""
     ctx.budget(50_000, "tokens")

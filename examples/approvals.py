@@ -18,7 +18,7 @@ async def book(subject: str, amount: int) -> str:
     return f"{subject} booked for {amount}"
 
 
-@loom.workflow(strict=True, retry=loom.Retry(duration=3600))
+@loom.workflow
 async def purchase(ctx: loom.Context, subject: str, amount: int) -> str:
     """Book at once if the amount is small, otherwise after an approval."""
     if amount >= 1000:

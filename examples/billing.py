@@ -30,13 +30,13 @@ async def charge(tenant: str, customer: str, month: str) -> int:
     return 1900
 
 
-@loom.workflow(strict=True, limits=[Limit(running=2)])
+@loom.workflow(limits=[Limit(running=2)])
 async def invoice(ctx: loom.Context, tenant: str, customer: str, month: str) -> int:
     """Bill one customer. Each group runs two executions at a time, however many workers there are."""
     return await charge(tenant, customer, month)
 
 
-@loom.workflow(strict=True, schedule=loom.Cron("0 6 1 * *", zone="Europe/Berlin", overlap="wait", catch_up="all"))
+@loom.workflow(schedule=loom.Cron("0 6 1 * *", zone="Europe/Berlin", overlap="wait", catch_up="all"))
 async def billing(ctx: loom.Context) -> str:
     """Bill the month that has ended. After an outage no month is left out, and one failed invoice stops no other."""
     today = ctx.scheduled_at or ctx.now()

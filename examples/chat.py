@@ -83,7 +83,7 @@ async def use_tool(ctx: loom.Context, call: Line) -> Line:
     return Line("tool", "nothing was booked")
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def chat(ctx: loom.Context, history: list[Line]) -> None:
     """Answer one message, then continue as new with the last 40 lines. So the event log never fills up."""
     ctx.set_status("your turn")

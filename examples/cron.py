@@ -20,13 +20,13 @@ ROUNDS_PER_RUN = 500  # an event log has a size limit
 client = loom.Client(os.environ.get("LOOM_URL", "http://127.0.0.1:7300"))
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def report(ctx: loom.Context, nominal: datetime) -> str:
     """The workflow that runs on schedule. It gets the time for which it was planned, however late it starts."""
     return f"report of {nominal:%Y-%m-%d %H:%M}"
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def cron(
     ctx: loom.Context,
     workflow: str,

@@ -67,7 +67,7 @@ async def write_letter(name: str) -> str:
     return f"Welcome, {name}!"
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def welcome(ctx: loom.Context, name: str) -> str:
     """Greet a customer. Nothing here knows about keys."""
     return await write_letter(name)

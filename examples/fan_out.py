@@ -15,13 +15,13 @@ async def count_words(text: str) -> int:
     return len(text.split())
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def count(ctx: loom.Context, text: str) -> int:
     """The child workflow: counts one text."""
     return await count_words(text)
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def count_all(ctx: loom.Context, texts: list[str]) -> dict[str, int]:
     """The parent workflow: counts all texts. `collect` returns failures as results instead of raising the first one."""
     children = [await ctx.start_child(count, text) for text in texts]

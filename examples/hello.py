@@ -12,7 +12,7 @@ async def greet(name: str) -> str:
     return f"Hello, {name}!"
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def hello(ctx: loom.Context, name: str = "world") -> str:
     """Write the workflow as plain async Python. Calls through `ctx` are recorded and survive a crash."""
     return await greet(name)

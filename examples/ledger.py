@@ -18,7 +18,7 @@ async def book(cents: int) -> None:
     """Record the payment in your accounting system."""
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def ledger(ctx: loom.Context, balance: int = 0) -> int:
     """Add up payments until the message null. Senders always use the same id; unread messages go to the next run."""
     for _ in range(MESSAGES_PER_RUN):

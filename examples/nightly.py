@@ -46,7 +46,7 @@ def write_report(night: datetime, results: dict[str, str]) -> str:
     return str(path)
 
 
-@loom.workflow(strict=True, schedule=loom.Cron("30 2 * * *", zone="Europe/Berlin"))
+@loom.workflow(schedule=loom.Cron("30 2 * * *", zone="Europe/Berlin"))
 async def nightly(ctx: loom.Context, night: datetime | None = None) -> str:
     """Process all items, and return the path of the report. A broken item doesn't stop the others."""
     night = night or ctx.scheduled_at or ctx.now()

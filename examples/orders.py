@@ -53,7 +53,7 @@ async def refund(receipt: str) -> None:
     """Pay the money back. A real step would send `loom.this_step().idempotency_key`, too."""
 
 
-@loom.workflow(strict=True, retry=loom.Retry(duration=3600))
+@loom.workflow
 async def order(ctx: loom.Context, order: Order) -> str:
     """Process one order."""
     try:

@@ -89,13 +89,13 @@ async def handle(name: str) -> None:
     await store(name, await count_words(document), await classify(document))
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def part(ctx: loom.Context, page: Page) -> None:
     """Handle the documents of one part. A few bad ones stop nothing."""
     await ctx.map(handle, await list_documents(page), limit=10, on_error="collect", max_failures=20)
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def pipeline(ctx: loom.Context, day: str) -> None:
     """Run two parts at a time, in a group of their own."""
     await ctx.map(part.options(group="pipeline"), await list_pages(day), limit=2)

@@ -25,7 +25,7 @@ async def look_up(item: str) -> int | None:
     return CENTS.get(item)
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def price(ctx: loom.Context, item: str, count: int = 1) -> int:
     """Return the price in cents."""
     cents = await look_up(item)
@@ -34,7 +34,7 @@ async def price(ctx: loom.Context, item: str, count: int = 1) -> int:
     return cents * count
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def order(ctx: loom.Context, customer: str) -> str:
     """Take an order, and have it approved."""
     while True:
@@ -49,7 +49,7 @@ async def order(ctx: loom.Context, customer: str) -> str:
     return f"{customer} pays {total} cents" if await approved else "declined"
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def parcel(ctx: loom.Context) -> str:
     """Wait until a parcel is delivered."""
     return f"signed by {await ctx.receive('delivered', type=str)}"

@@ -13,13 +13,13 @@ async def ship(cents: int) -> str:
     return f"shipped for {cents} cents"
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def invoice(ctx: loom.Context) -> int:
     """Wait for the payment."""
     return await ctx.receive("paid", type=int)
 
 
-@loom.workflow(strict=True)
+@loom.workflow
 async def order(ctx: loom.Context) -> str:
     """Park until the child has ended. The supervisor then resumes the order."""
     return await ship(await ctx.run_child(invoice))

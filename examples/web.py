@@ -29,7 +29,7 @@ async def ship(item: str) -> str:
     return f"{item} is on its way"
 
 
-@loom.workflow(strict=True, retry=loom.Retry(duration=3600))
+@loom.workflow
 async def web_order(ctx: loom.Context, item: str) -> str:
     """Wait up to three days for the payment, then ship. The page shows the status."""
     ctx.set_status("waiting for your payment")

@@ -43,7 +43,7 @@ def choose_carrier(country: str) -> str:
     return CARRIERS[country]
 
 
-@loom.workflow(strict=True, retry=loom.Retry(duration=3600))
+@loom.workflow
 async def order(ctx: loom.Context, cart: Cart) -> None:
     try:
         async with ctx.saga():

@@ -8,6 +8,6 @@ def send(email: str, subject: str) -> None:
     send_mail(subject, "", "shop@example.com", [email])
 
 
-@loom.workflow(strict=True, retry=loom.Retry(duration=3600))
+@loom.workflow
 async def notify(ctx: loom.Context, email: str, subject: str) -> None:
     await send(email, subject)

@@ -14,7 +14,7 @@ def set_status(order_id: int, status: str) -> str:
     return order.email
 
 
-@loom.workflow(strict=True, retry=loom.Retry(duration=3600))
+@loom.workflow
 async def fulfil(ctx: loom.Context, order_id: int) -> str:
     try:
         await ctx.receive("paid", timeout=timedelta(days=3))

@@ -28,9 +28,9 @@ async def STEP(name: str) -> str:
     return f"Hello, {name}!"
 
 
-# `strict` catches mistakes before they do harm, such as an HTTP call outside a step or a missing `await`.
-# If a step raises, Loom retries it for an hour. Without `retry`, it gives up after five attempts in three seconds.
-@loom.workflow(strict=True, retry=loom.Retry(duration=3600))
+# Loom catches mistakes before they do harm, such as an HTTP call outside a step or a missing `await`.
+# If a service is down, Loom retries the step for an hour. After other errors, it makes five attempts.
+@loom.workflow
 async def NAME(ctx: loom.Context, name: str = "world") -> str:
     """Kill the worker during the sleep and restart it: the workflow continues, and `STEP` doesn't run again."""
     greeting = await STEP(name)
@@ -135,5 +135,5 @@ def _name(text: str) -> str:
     return name
 
 
-DETAILS = "If the job or a step of the workflow fails, it is retried for an hour. The command never overwrites a file."
+DETAILS = "If the job or a step of the workflow fails, it is retried. The command never overwrites a file."
 COMMAND = Command("new", _declare, _new, details=DETAILS)
