@@ -153,7 +153,7 @@ async def test_executions_that_go_on_during_the_rehearsal(desk):
     """The next run of a chain is checked and moved in its place. A log that grows after its replay doesn't move."""
     order = write("NEW = False" + MIXED)["order"]
     await start(desk, order, "chain", "grows", "ends")
-    write("NEW = False" + MIXED.replace("@loom.workflow", '@loom.workflow(version="2")'))
+    write("NEW = False" + MIXED.replace("strict=False", 'strict=False, version="2"'))
     client, seen = loom.Client(desk.store), set()
 
     async def interfere(call):
