@@ -22,6 +22,14 @@ EDITS: dict[str, str] = {}
 UPGRADED = {" --cautious": ""}
 """Changes to the old pages that the upgrade steps in the changelog ask for."""
 
+_LATE_RESUME = "gateway.charge.side_effect = ['paid']\n    await env.client.resume(order.id"
+ANSWERED = {
+    _LATE_RESUME: f"""{_LATE_RESUME})
+    await env.until(order.id, "blocked")
+    await env.client.resume(order.id, repeat=["charge"]"""
+}
+"""The answers that an operator in the old tests must now give, also by an upgrade step."""
+
 _SETTINGS = """
 [pytest]
 testpaths = tests
@@ -54,7 +62,7 @@ def unpack_manual(folder: Path) -> None:
         extract_all(packed, folder)
     (folder / "pytest.ini").write_text(_SETTINGS)
     (folder / "conftest.py").write_text(_FIXTURES)
-    _replace(folder.glob("tests/**/*.py"), EDITS)
+    _replace(folder.glob("tests/**/*.py"), EDITS | ANSWERED)
     _replace(folder.glob("docs/**/*.md"), UPGRADED)
     _answer_before_rerun(folder / "docs/workflows/recovery.md")
 

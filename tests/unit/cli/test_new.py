@@ -59,7 +59,7 @@ def test_the_first_workflow_outlasts_an_outage_of_ten_minutes(project: Path, nam
     """Its step is retried with patience. The workflow may have the step's usual name."""
     asyncio.run(Shell()("new", name))
     file = project / f"{name}.py"
-    outage = "    if UP_AT[0] > asyncio.get_running_loop().time(): raise OSError\n    return f"
+    outage = "    if UP_AT[0] > asyncio.get_running_loop().time(): raise ConnectionRefusedError\n    return f"
     file.write_text("import asyncio\nUP_AT = []\n" + file.read_text().replace("    return f", outage))
     (workflow,) = Targets(pytest.fail).find_workflows(name)
 
