@@ -17,7 +17,7 @@ WAYS = ("step", "ctx.step", "queue", "job step", "job", "child", "gather", "map"
 
 
 class Receipt(BaseModel):
-    """What the bank should return."""
+    """The bank's answer to a charge."""
 
     number: int
 

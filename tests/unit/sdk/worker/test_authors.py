@@ -223,7 +223,7 @@ def test_an_unusable_annotation_leaves_the_value_as_it_is(function: Any):
     ids=["bug", "exit"],
 )
 def test_a_result_that_does_not_fit_its_type_fails_the_step(read: Callable[[Any], Any], expected: str):
-    """Where bugs fail, the validation error is raised at the await."""
+    """With `on_bug="fail"`, the await raises the validation error."""
 
     class Choosy:
         @classmethod

@@ -26,7 +26,7 @@ class Waiting:
     number: int = 1
     """The number of this attempt among those that have met an outage."""
     left_ms: int = PATIENCE_MS
-    """How much longer the step may wait. After that, its policy decides."""
+    """The time that the step may still wait. After that, its policy decides."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
