@@ -744,9 +744,9 @@ async def test_reruns_write_again_only_with_a_new_key(bank):
         assert await rerun() == [2, 3]
         assert await rerun(keep=["insert"]) == [2, 3]
         assert await rerun(repeat=["insert"]) == [2, 4]
-        assert await rerun(start_at="insert") == [2, 5]
-        assert await rerun(start_at="insert", new_keys=True) == [6, 7]
-        assert await rerun("fork", start_at="insert", new_id="fork") == [8, 9]
+        assert await rerun(start_at="insert", repeat=["insert"]) == [2, 5]
+        assert await rerun(start_at="insert", repeat=["insert"], new_keys=True) == [6, 7]
+        assert await rerun("fork", start_at="insert", repeat=["insert"], new_id="fork") == [8, 9]
 
     assert await bank.rows() == [*range(2, 10)]
 

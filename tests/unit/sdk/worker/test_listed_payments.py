@@ -131,6 +131,13 @@ async def pay_in_task(card):
     await pay_once(card)
 
 
+async def pay_after_check(card):
+    """The items begin with different calls, so only their map shows that they are apart."""
+    if card == "b":
+        await do("check")
+    await pay_once(card)
+
+
 def read_why(order):
     sentences = []
 
@@ -142,12 +149,12 @@ def read_why(order):
     return sentences[0]
 
 
-@pytest.mark.parametrize("sell", [pay_once, pay_in_task])
+@pytest.mark.parametrize("sell", [pay_once, pay_in_task, pay_after_check])
 def test_the_good_items_of_a_batch_are_not_called_kept(sell):
     async def batch(ctx):
         await ctx.map(sell, ["a", "b", "c"], on_error="collect")
 
-    assert "has kept" not in read_why(batch)
+    assert "kept" not in read_why(batch)
 
 
 def test_the_payments_of_an_earlier_map_are_still_called_kept():
@@ -158,7 +165,7 @@ def test_the_payments_of_an_earlier_map_are_still_called_kept():
         await ctx.map(pay_in_task, ["a", "c"], on_error="collect")
         await ctx.map(ship, ["a", "b"], on_error="collect")
 
-    assert "has kept charge" in read_why(batch)
+    assert "2 kept payments to check" in read_why(batch)
 
 
 @pytest.mark.parametrize("waits", [False, True])
@@ -197,7 +204,7 @@ MUTANTS = [
     (parent_undos.why_undone_above, "debt is None", "True", partial(needs_force, "fails")),
     (parent_undos.why_undone_above, "== S.OWED", "is None", partial(needs_force, "completes")),
     (Items.are_apart, "return True", "pass", partial(good_items, pay_once)),
-    (Items.are_apart, " in functions", " in ()", partial(good_items, pay_in_task)),
+    (Items.are_apart, " in functions", " in ()", partial(good_items, pay_after_check)),
     (Items.are_apart, " in functions", "", test_the_payments_of_an_earlier_map_are_still_called_kept),
     (
         Cancels._check_shields,

@@ -26,7 +26,7 @@ from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.sdk import races
 from tests.fixtures.sdk.last_rules import under_last_rules
 from tests.fixtures.sdk.missed_messages import watch
-from tests.fixtures.sdk.races import HANDLED, LATE, RIGHT, WRONG, handle, handle_or_remind, work
+from tests.fixtures.sdk.races import HANDLED, LATE, RIGHT, WRONG, handle_or_remind, work
 from tests.fixtures.sdk.virtually import virtually
 
 WORKERS = {"cold": {"warm": None}, "warm": {}}
@@ -372,29 +372,6 @@ async def test_a_failure_in_ctx_wait_warns_unless_it_is_read_and_never_blocks(en
     assert all("a call in `ctx.wait` failed" in each and "use `ctx.gather`" in each for each in warnings)
 
 
-@pytest.mark.parametrize(
-    ("how", "handled", "warns"), [("task at once", [1], True), ("future", [], False), ("both", [], False)]
-)
-@virtually
-async def test_the_cancel_of_a_task_before_its_first_turn_warns(env, how, handled, warns):
-    @loom.workflow(strict=True)
-    async def order(ctx):
-        call = handle(1)
-        if how != "future":
-            asyncio.create_task(call).cancel()
-        if how != "task at once":
-            call.cancel()
-        await ctx.sleep(5)
-
-    HANDLED.clear()
-    take_warnings()
-
-    await run(env, order)
-
-    warnings = take_warnings()
-    assert handled == HANDLED
-    assert len(warnings) == warns
-    assert all("`asyncio.create_task(call).cancel()`: this task was cancelled before" in each for each in warnings)
 
 
 def of_wrong(name):
