@@ -14,6 +14,7 @@ class Deadlines:
     """Commands in the order of their due times. Cancelled commands are skipped."""
 
     def __init__(self) -> None:
+        self.is_used = False
         self._heap: list[tuple[Instant, int, Command]] = []
         self._added = itertools.count()  # breaks ties: the command that was added first comes first
 
@@ -25,6 +26,7 @@ class Deadlines:
 
     def add(self, at: Instant, command: Command) -> None:
         """Add a command that is due at `at`."""
+        self.is_used = True
         heapq.heappush(self._heap, (at, next(self._added), command))
 
     @property

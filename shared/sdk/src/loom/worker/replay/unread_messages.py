@@ -132,7 +132,8 @@ class UnreadMessages:
         `is_running`: the function hasn't ended and wasn't cancelled. Otherwise it drops its futures whatever it meant.
         Raises Mistake if a loser is in the way of a new wait, so that the execution blocks before that wait begins.
         """
-        self._review_helpers()
+        if self._helpers:
+            self._review_helpers()
         while self._loop.tied_messages:
             self._watch_ties(self._loop.tied_messages.pop())
         suspects = self._review_dropped()
