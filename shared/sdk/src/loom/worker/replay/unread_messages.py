@@ -136,7 +136,7 @@ class UnreadMessages:
             self._review_helpers()
         while self._loop.tied_messages:
             self._watch_ties(self._loop.tied_messages.pop())
-        suspects = self._review_dropped()
+        suspects = self._review_dropped() if self._dropped else []
         if not is_running:
             suspects = []
 
