@@ -323,7 +323,7 @@ def test_usage_counts_only_the_attempt_that_is_recorded():
     async def flaky(ctx: RunContext[None]) -> None:
         ctx.usage.output_tokens += 100
         if loom.this_step().attempt == 1:
-            raise OSError("no network")
+            raise ConnectionRefusedError("no network")
 
     async def program():
         return (await agent.run("hello")).usage.output_tokens

@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 
-import loom
 from loom.client.values import plain
 from loom.errors import ExecutionFailed, NonDeterminism
 from loom.kernel import calls as c
@@ -15,6 +14,7 @@ from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import run_virtually
 from loom.worker import runner
 from loom.worker import steps as step_module
+from loom.worker.attempts import failures
 from loom.worker.attempts.attempts import Attempts
 from loom.worker.commands import bugs, commands, fingerprints
 from loom.worker.earlier.log import EarlierLog
@@ -24,6 +24,7 @@ from loom.worker.leases.renewals import LeaseRenewer, ThreadedLeaseRenewer
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.replay.leftovers import Leftovers
 from loom.worker.replay.messages import Messages
+from loom.worker.run import step_ends
 from loom.worker.run.exits import Exits
 from loom.worker.run.run import Run
 from loom.worker.run.step_ends import StepEnds
@@ -140,7 +141,7 @@ def record_failures_beside_a_bug(patch: pytest.MonkeyPatch) -> None:
 
 
 def fail_without_asking(patch: pytest.MonkeyPatch) -> None:
-    patch.setattr(loom.Retry, "_blocks_after", lambda retry, *failure: False)
+    patch.setattr(step_ends, "decide_after_failure", lambda failed: failures.Fail())
 
 
 def promise_a_resume_that_cannot_help(patch: pytest.MonkeyPatch) -> None:
