@@ -42,7 +42,7 @@ async def step():
 async def run_step(ctx):
     await step()
 
-@loom.workflow
+@loom.workflow(strict=False)
 async def block_worker(ctx):
     print("blocked", flush=True)
     block()
