@@ -372,8 +372,6 @@ async def test_a_failure_in_ctx_wait_warns_unless_it_is_read_and_never_blocks(en
     assert all("a call in `ctx.wait` failed" in each and "use `ctx.gather`" in each for each in warnings)
 
 
-
-
 def of_wrong(name):
     return partial(test_each_input_is_handled_or_listed, name, "cold")
 
