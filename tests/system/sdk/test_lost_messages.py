@@ -19,6 +19,8 @@ async def test_lost_inputs_are_listed_and_their_sender_is_told(store, postgres, 
     desk = runpy.run_path(str(tmp_path / "orders.py"))["desk"]
     words = ("--postgres", postgres.database_url(await postgres.create_database())) if store == "postgres" else ()
     with processes.loom_dev(tmp_path, *words) as (_, announced):
+        # Under the newest rules, the desk would block before it loses anything.
+        processes.loom("features", "off", "replay-13", "--url", announced["url"], cwd=tmp_path).check_returncode()
         async with loom.Client(announced["url"]) as client, run_worker(announced["url"], [desk]):
             await start_desk(client, desk)
 
