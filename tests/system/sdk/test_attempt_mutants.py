@@ -54,13 +54,13 @@ MUTANTS = {
     "pause for decades": (retry_after, "PLAUSIBLE_S", 2**40, HOLDS, 2 * 10**9, 3600),
     "pause beyond the duration": (
         loom.Retry,
-        "_fit_pause_ms",
+        "fit_pause_ms",
         keep_asked_pause,
         pauses.test_the_policy_bounds_the_pause,
         10**6,
         10_000,
     ),
-    "full log": (loom.Retry, "_fit_pause_ms", keep_asked_pause, pauses.test_the_policy_bounds_the_pause, 0.001, 1),
+    "full log": (loom.Retry, "fit_pause_ms", keep_asked_pause, pauses.test_the_policy_bounds_the_pause, 0.001, 1),
 }
 
 

@@ -260,7 +260,7 @@ async def test_a_call_that_the_store_finds_malformed_blocks_until_the_code_catch
 
 
 def test_a_huge_factor_of_a_retry_reaches_the_cap():
-    assert loom.Retry(99, factor=1e10, cap=7, jitter=False)._pause_ms(70, Random(0)) == 7000
+    assert loom.Retry(99, factor=1e10, cap=7, jitter=False).pause_ms(70, Random(0)) == 7000
 
 
 @scene

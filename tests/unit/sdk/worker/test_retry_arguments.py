@@ -30,14 +30,14 @@ TIMES = []
 def test_delays_are_seconds_or_timedeltas_and_the_default_cap_gives_way(arguments, delays_s):
     retry = loom.Retry(jitter=False, **arguments)
 
-    assert [retry._pause_ms(attempt, Random()) / 1000 for attempt in range(1, 5)] == delays_s
+    assert [retry.pause_ms(attempt, Random()) / 1000 for attempt in range(1, 5)] == delays_s
 
 
 def test_no_limit_on_attempts_leaves_the_end_to_the_duration():
     retry = loom.Retry(None, duration=MINUTE)
 
-    assert not retry._is_over(1_000, OSError(), failing_ms=59_000)
-    assert retry._is_over(2, OSError(), failing_ms=60_000)
+    assert not retry.is_over(1_000, OSError(), failing_ms=59_000)
+    assert retry.is_over(2, OSError(), failing_ms=60_000)
 
 
 @pytest.mark.parametrize(

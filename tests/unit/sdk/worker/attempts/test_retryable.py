@@ -164,7 +164,7 @@ async def test_the_workflow_gets_the_message_of_an_unlisted_error_unchanged(env)
 
 
 def test_a_cancel_of_an_attempt_is_no_unlisted_error():
-    assert not POLICY._is_over(1, asyncio.CancelledError())
+    assert not POLICY.is_over(1, asyncio.CancelledError())
 
 
 def test_a_routed_call_without_the_option_has_the_members_of_earlier_releases():

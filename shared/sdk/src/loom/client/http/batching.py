@@ -26,7 +26,7 @@ BYTES_MAX = 24 << 10
 """The longest body, and the sum of those that travel together. Encoding may double it, and services let requests of up
 to 64 KiB pass larger ones."""
 ALONE_S = 60.0
-"""How long requests travel alone after a batch has met no route. A proxy may only pass on other paths."""
+"""Requests travel alone for this long after a batch has met no route. A proxy may only pass on other paths."""
 
 _COMMON_HEADERS = frozenset(
     {"Authorization", "Content-Type", VERSION_HEADER, VIA_HEADER, SHARD_HEADER, RELAYED_HEADER, FAIL_FAST_HEADER}

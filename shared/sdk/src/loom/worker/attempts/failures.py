@@ -1,4 +1,4 @@
-"""What follows a failed attempt: another one, the failure of the step, or a decision by an operator."""
+"""The decision after a failed attempt: another attempt, the failure of the step, or a question to an operator."""
 
 from __future__ import annotations
 
@@ -137,7 +137,7 @@ def _decide_end(failed: FailedAttempt) -> Block | Fail | None:
     elif failed.waiting is not None and failed.waiting.left_ms > 0 and not is_given_up(error):
         return None
     elif retry._is_spent(failed.number, error, failed.failing_ms):
-        blocks = retry.then == "block"
+        blocks = retry.blocks_after(failed.number, error, failed.failing_ms)
         is_unlisted = not replace(retry, retryable=None)._is_spent(failed.number, error, failed.failing_ms)
     else:
         return None
@@ -156,8 +156,8 @@ def choose_backoff_ms(failed: FailedAttempt, rng: Random) -> int:
     retry, waiting, asked_ms = failed.retry, failed.waiting, failed.asked_backoff_ms
     has_ordinary_attempt = not retry._is_spent(failed.number, failed.error, failed.failing_ms)
     if asked_ms is not None and has_ordinary_attempt:
-        return retry._fit_pause_ms(asked_ms, failed.failing_ms)
+        return retry.fit_pause_ms(asked_ms, failed.failing_ms)
     if waiting is None or waiting.left_ms <= 0:
-        return retry._pause_ms(failed.number, rng, failed.failing_ms)
+        return retry.pause_ms(failed.number, rng, failed.failing_ms)
     # A service that asks for a second each time must not get thousands of attempts.
-    return min(max(asked_ms or 0, _IN_OUTAGE._pause_ms(waiting.number, rng)), waiting.left_ms)
+    return min(max(asked_ms or 0, _IN_OUTAGE.pause_ms(waiting.number, rng)), waiting.left_ms)

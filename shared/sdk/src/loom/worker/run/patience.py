@@ -1,4 +1,4 @@
-"""How long a step waits out an outage. It must fail well before any time limit around it, so that its fallback runs."""
+"""The time for an outage. A step must fail well before any time limit around it, so that its fallback runs."""
 
 from __future__ import annotations
 
