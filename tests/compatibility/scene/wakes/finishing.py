@@ -9,6 +9,7 @@ from tests.compatibility.scene.checks import Checks, list_faults, read_end, read
 from tests.compatibility.scene.effects.ledger import read_effects, running_worker, see_effect
 from tests.compatibility.scene.place import PATIENCE_S, Place
 from tests.compatibility.scene.wakes import workflows as w
+from tests.compatibility.scene.wakes.staging import can_lose_requests
 
 
 async def finish(place: Place) -> list[str]:
@@ -16,6 +17,7 @@ async def finish(place: Place) -> list[str]:
     async with place.client() as client:
         # The stored key must still match, although less time is left until the job begins.
         await client.start(w.reminds.options(id="later", key="later", queue=w.REMINDERS, delay=w.FUTURE), "later")
+        losers = {"listed": ["unread@lost"], "dismissed": []} if await can_lose_requests(client) else {}
         queued = [head.execution_id async for head in client.list(queue=w.REMINDERS)]
         found: Checks = {"the jobs on the queue": (queued, ["later", "overdue"])}
         with running_worker(place, "after", "--queue", w.REMINDERS, program=w):
@@ -31,7 +33,7 @@ async def finish(place: Place) -> list[str]:
             await client.send("just-woken", "express")
             found |= {id: (await read_end(client, id), "shipped after") for id in ("woken", "just-woken")}
 
-            for id, debts in (("listed", ["unread@lost"]), ("dismissed", [])):
+            for id, debts in losers.items():
                 for request, reply in (("lost", "unanswered"), ("read", "shipped after")):
                     asking = client.ask(id, "item", request, id=request, timeout=PATIENCE_S)
                     found[f"the {request} request of {id}"] = await read_outcome(asking), reply
@@ -39,6 +41,6 @@ async def finish(place: Place) -> list[str]:
                 found[f"the debts of {id}"] = [debt.step for debt in await client.debts(id)], debts
         found["the findings at the end"] = await client.audit(full=True), ()
     effects = {id: ["reminded after"] for id in ("overdue", "later")}
-    effects |= {id: ["charged before", "shipped after"] for id in ("woken", "listed", "dismissed")}
+    effects |= {id: ["charged before", "shipped after"] for id in ("woken", *losers)}
     effects["just-woken"] = ["charged after", "shipped after"]
     return list_faults(place, found | {"the effects": (dict(await read_effects(place)), effects)})

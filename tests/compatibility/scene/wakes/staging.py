@@ -24,11 +24,17 @@ async def stage(place: Place, soon_s: float) -> None:
             await client.start(w.reminds.options(id=id, key=id, queue=w.REMINDERS, delay=time), id)
         with running_worker(place, "before", program=w):
             await _stage_wakes(place, client)
-            await _stage_lost_requests(place, client)
+            if await can_lose_requests(client):
+                await _stage_lost_requests(place, client)
         # No worker is left, so the log of this order ends with the operator's answer.
         await client.resume("just-woken", wake="sleep")
     others = [policy, f"{place.path_of('')}?queue={w.REMINDERS}", f"/v1/namespaces/{place.namespace}/debts"]
     place.write_notes({"responses": read_responses(place, [], others)})
+
+
+async def can_lose_requests(client: loom.Client) -> bool:
+    """Return whether the scene's replay rules let a wait swallow a request. Later rules block the execution instead."""
+    return ((await client.get("woken")).replay or 0) < 13
 
 
 async def _stage_wakes(place: Place, client: loom.Client) -> None:
