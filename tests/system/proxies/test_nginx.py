@@ -75,7 +75,7 @@ async def test_results_over_the_body_limit_block_with_the_fix_and_finish_after_i
         with running_nginx(url, read_documented()[0]) as front:
             async with run_worker(front, [workflow]):
                 if workflow is large_step:
-                    await client.resume(execution.id, repeat=["repeat"])  # the step has run, and its result is lost
+                    await client.resume(execution.id, repeat=["0/repeat/0"])  # it has run, and its result is lost
                 else:
                     await client.resume(execution.id)
                 result = await execution.result()
