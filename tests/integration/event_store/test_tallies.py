@@ -62,23 +62,6 @@ async def test_every_start_and_end_counts_once(subject, monkeypatch):
 
 
 @pytest.mark.exhaustive(every=3)
-async def test_a_job_with_a_queue_counts_once(subject):
-    """Its step has the job's name. The step of another workflow counts, as does every child in the metric."""
-    harness, before = Harness(subject, "jobs"), Counter(metrics.EXECUTIONS_ENDED.series())
-    job = await harness.start_owned()
-    for name in (WORKFLOW, "other"):
-        await (await job.start_child(name, workflow=f"step:{name}")).terminate()
-
-    await count(harness)
-
-    for place in ((), (harness.namespace,)):
-        totals = await read(harness, HOUR, *place)
-        assert totals["started"] == 2
-        assert totals["cancelled"] == 1
-    assert Counter(metrics.EXECUTIONS_ENDED.series()) - before == {("cancelled", "yes"): 2}
-
-
-@pytest.mark.exhaustive(every=3)
 async def test_the_metric_counts_each_end_once_by_its_outcome(subject):
     """A rival overtakes the round, which then adds nothing."""
     harness, before = Harness(subject, "ends"), Counter(metrics.EXECUTIONS_ENDED.series())

@@ -199,7 +199,7 @@ async def recognise(seconds: int) -> None:
 
 
 def test_a_job_with_a_queue_is_one_execution_in_lists_and_counts():
-    """Its step only appears while the job itself is parked, and where the reader asks for every execution."""
+    """The list of workflows leaves out the job's step, which its workers offer, too."""
 
     async def start(client):
         await client.start(recognise.options(id="short"), 1)
@@ -212,8 +212,7 @@ def test_a_job_with_a_queue_is_one_execution_in_lists_and_counts():
 
     assert count_rows("") == 2
     assert count_rows("status=completed") == 1
-    assert count_rows("scope=all") == 4
-    assert count_rows("workflow=step:recognise") == 2
+    assert count_rows("scope=all") == 2
     assert "step:recognise" not in read_text(store, "/workflows/default")
 
 

@@ -132,3 +132,22 @@ async def the_longest_names_can_be_described(harness: Harness) -> None:
     await _describe(harness, _item(name, workflow=name[::-1]), _item(description="short"))
 
     check_equal([item.description for item in (await _list(harness)).items], ["short"])
+
+
+@SUITE.case
+async def a_start_by_name_goes_to_the_queue_of_its_job(harness: Harness) -> None:
+    """That includes a child. A start that names a version or a queue stays where it is."""
+    job, own = mint("job"), f"{harness.queue}-own"
+    await _describe(harness, _item(workflow=job, input_schema=RawJson.of({"x-queue": own})), queue=own)
+    await _poll(harness, f"{job}@0", queue=own)
+    parent = await harness.start_owned()
+
+    started = [
+        await harness.start(workflow=job, code_version=None, queue="default"),
+        await parent.start_child("job", workflow=job, code_version=None, queue=None),
+        await harness.start(workflow=job, code_version=None),
+        await harness.start(workflow=job, queue="default"),
+    ]
+
+    check_equal([(await each.head()).queue for each in started], [own, own, harness.queue, "default"])
+    await started[-1].terminate()  # or a worker of a live installation would be told of it for ever

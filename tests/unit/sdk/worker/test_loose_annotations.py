@@ -34,6 +34,7 @@ def greet(name: str = None, tags: list[str] = None, *, address: Address = None, 
 async def test_none_reaches_a_parameter_whose_default_is_none(env, queue):
     job = loom.job(queue=queue, constraints=True)(greet)
     env.work(job)
+    job._queue = None  # on another queue than its own, the job routes its step
 
     execution = await env.client.start(job, None, None, address=None, title=None)
     await asyncio.sleep(5)

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import asdict, dataclass, fields
 from functools import partial
 
@@ -14,7 +13,6 @@ from loom.ids import ExecutionId, Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.records import Meta
-from loom.kernel.model.routed_steps import name_job, read_route
 from loom.kernel.model.times import read_moment
 from loom.stores.event_store import EventStore, iterate_pages
 
@@ -105,35 +103,13 @@ async def read_listing(store: EventStore, namespace: Namespace, asked: Filter) -
         )
     children: list[Head] = []
     async for page in iterate_pages(partial(read_page, store, cause=asked.cause or None), call, READS_MAX):
-        hidden = await _list_steps_of_jobs(store, asked, (*page.items, *page.children))
-        items = (item for item in zip(page.items, page.metas, strict=True) if item[0].row_id not in hidden)
-        found += (item for item in items if _has_status(item[0], asked.status))
-        children += (child for child in page.children if child.row_id not in hidden)
+        found += (item for item in zip(page.items, page.metas, strict=True) if _has_status(item[0], asked.status))
+        children += page.children
         if len(found) >= PAGE:
             break
     return Listing(
         namespace=namespace, asked=asked, now=now, found=tuple(found), children=tuple(children), cursor=page.cursor
     )
-
-
-async def _list_steps_of_jobs(store: EventStore, asked: Filter, heads: Sequence[Head]) -> set[int]:
-    """Return the row ids of the children that run the function of a job with a queue. The list has the job itself."""
-    if asked.scope == "all" or asked.workflow or asked.parent or asked.cause:
-        # The reader has asked for exactly these executions.
-        return set()
-    if asked.status in ("pending", "runnable", "running"):
-        # The job is parked meanwhile, so its step is all that such a list can show of it.
-        return set()
-    by_job = defaultdict[str, set[int]](set)
-    for head in heads:
-        job, route = name_job(head.workflow), read_route(head.parent_key)
-        if job is not None and route is not None and route.command == f"0/{job}/0":
-            by_job[job].add(head.row_id)
-    hidden: set[int] = set()
-    for job, row_ids in by_job.items():
-        if (await store.ask(c.ListWorkflows(namespace=heads[0].namespace, workflow=job, limit=1))).items:
-            hidden |= row_ids
-    return hidden
 
 
 async def _make_call(store: EventStore, namespace: Namespace, asked: Filter, now: Instant) -> c.ListExecutions:

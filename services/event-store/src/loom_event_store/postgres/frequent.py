@@ -13,8 +13,10 @@ from loom import acting, metrics
 from loom.errors import Busy
 from loom.kernel import calls as c
 from loom.kernel.model.clock_jumps import AHEAD_MS
+from loom.kernel.model.heads import DEFAULT_QUEUE
 from loom.kernel.model.store_limits import Limits
 from loom.kernel.rules.start import VERSION_SEEN_MS, choose_version
+from loom.kernel.store.job_queues import choose_queue, leaves_queue_open
 from loom.stores.event_store import is_in_doubt
 from loom_event_store.polls.waiting_claims import WaitingClaims
 from loom_event_store.postgres.appends import prepare_append
@@ -24,7 +26,7 @@ from loom_event_store.postgres.function_faults import warn_of_fault
 from loom_event_store.postgres.hand_overs import make_and_hand_over
 from loom_event_store.postgres.statements import Statements
 from loom_event_store.postgres.tx_context import Incarnations
-from loom_event_store.storage.rows import Row, rollout_from
+from loom_event_store.storage.rows import Row, rollout_from, workflow_from
 from loom_servicekit.database.postgres import Connection, Database
 from loom_servicekit.database.tables import Elsewhere
 
@@ -49,7 +51,9 @@ class FrequentCalls:
         if isinstance(call, c.Append):
             prepared = prepare_append(call, self._limits)
         elif isinstance(call, c.Start) and call.code_version is None and call.queue is not None:
-            prepared = prepare_start(call, await self._choose_version(call), self._limits, self._incarnations)
+            if (version := await self._choose_version(call)) is None:
+                return None  # the kernel starts the job on its own queue
+            prepared = prepare_start(call, version, self._limits, self._incarnations)
         elif isinstance(call, c.Start) and call.follows_rollout and await self._may_change_version(call):
             return None  # the kernel compares the schemas
         else:
@@ -73,16 +77,20 @@ class FrequentCalls:
     async def _may_change_version(self, call: c.Start) -> bool:
         return call.queue is not None and await self._choose_version(call) != call.code_version
 
-    async def _choose_version(self, call: c.Start) -> str:
-        """Return the version for a start by name."""
+    async def _choose_version(self, call: c.Start) -> str | None:
+        """Return the version for a start by name, or None if the start is for a job that has another queue."""
 
-        async def work(connection: Connection) -> str:
+        async def work(connection: Connection) -> str | None:
             at = Statements(connection)
             now = await at.number("instant")
-            address = {"namespace": call.namespace, "queue": call.queue, "workflow": call.workflow}
-            (rollout,) = await at.all(
-                "rollout", rollout_from, **address, since=now - VERSION_SEEN_MS, ahead_at=now + AHEAD_MS
-            )
+            named = {"namespace": call.namespace, "workflow": call.workflow}
+            times = {"since": now - VERSION_SEEN_MS, "ahead_at": now + AHEAD_MS}
+            if leaves_queue_open(call):
+                everywhere = {"queue": None, "code_version": None, "skipped": 0, "limit": c.DESCRIPTIONS_MAX}
+                known = await at.all("workflows", workflow_from, **named, **times, **everywhere)
+                if choose_queue(known, DEFAULT_QUEUE) != DEFAULT_QUEUE:
+                    return None
+            (rollout,) = await at.all("rollout", rollout_from, **named, **times, queue=call.queue)
             return choose_version(rollout, call.execution_id)
 
         return await self._database.run(work)

@@ -46,20 +46,15 @@ DELETE FROM own.tallies WHERE at + width * :bars < :until AND (SELECT round FROM
 -- name: count_heads_between (postgres)
 -- The starts and ends from :since to before :until, also of tombstones. Continuing as new is neither.
 -- Completed executions are split by the first digit and the number of digits of their duration.
--- `of_job` is 1 for the child that runs the function of a job with a queue.
 WITH RECURSIVE names (name) AS (
     SELECT min(namespace) FROM own.heads
     UNION ALL
     SELECT (SELECT min(namespace) FROM own.heads WHERE namespace > names.name) FROM names WHERE names.name IS NOT NULL
 )
 SELECT namespace, workflow, at / 60000 * 60000 AS minute, measure, substr(CAST(ms AS text), 1, 1) AS digit,
-       length(CAST(ms AS text)) AS digits, outcome, child, of_job, count(*) AS number, sum(ms) AS total_ms
+       length(CAST(ms AS text)) AS digits, outcome, child, count(*) AS number, sum(ms) AS total_ms
   FROM (
-    SELECT namespace, workflow, created_at AS at, 'started' AS measure, 0 AS ms, '' AS outcome, '' AS child,
-           CASE WHEN substr(workflow, 1, 5) <> 'step:' THEN 0 ELSE (
-               SELECT count(*) FROM own.heads AS job
-                WHERE job.incarnation = heads.parent_incarnation AND 'step:' || job.workflow = heads.workflow
-           ) END AS of_job
+    SELECT namespace, workflow, created_at AS at, 'started' AS measure, 0 AS ms, '' AS outcome, '' AS child
       FROM own.heads
      WHERE created_at >= :since AND created_at < :until AND (link = 1 OR rerun_of IS NOT NULL)
     UNION ALL
@@ -67,29 +62,20 @@ SELECT namespace, workflow, at / 60000 * 60000 AS minute, measure, substr(CAST(m
            CASE WHEN final_status = 'completed' THEN greatest(ended_at - created_at, 0) ELSE 0 END,
            CASE WHEN final_status = 'cancelled' AND deadline_at <= coalesce(cancel_requested_at, ended_at)
                 THEN 'timed-out' ELSE final_status END,
-           CASE WHEN parent_incarnation IS NULL THEN 'no' ELSE 'yes' END,
-           CASE WHEN substr(workflow, 1, 5) <> 'step:' THEN 0 ELSE (
-               SELECT count(*) FROM own.heads AS job
-                WHERE job.incarnation = heads.parent_incarnation AND 'step:' || job.workflow = heads.workflow
-           ) END
+           CASE WHEN parent_incarnation IS NULL THEN 'no' ELSE 'yes' END
       FROM own.heads
      WHERE ended_at >= :since AND ended_at < :until AND final_status <> 'continued'
        AND namespace = ANY (ARRAY(SELECT name FROM names)) -- for the index
   ) AS found
- GROUP BY 1, 2, 3, 4, 5, 6, 7, 8, 9;
+ GROUP BY 1, 2, 3, 4, 5, 6, 7, 8;
 
 -- name: count_heads_between (sqlite)
 -- The starts and ends from :since to before :until, also of tombstones. Continuing as new is neither.
 -- Completed executions are split by the first digit and the number of digits of their duration.
--- `of_job` is 1 for the child that runs the function of a job with a queue.
 SELECT namespace, workflow, at / 60000 * 60000 AS minute, measure, substr(CAST(ms AS text), 1, 1) AS digit,
-       length(CAST(ms AS text)) AS digits, outcome, child, of_job, count(*) AS number, sum(ms) AS total_ms
+       length(CAST(ms AS text)) AS digits, outcome, child, count(*) AS number, sum(ms) AS total_ms
   FROM (
-    SELECT namespace, workflow, created_at AS at, 'started' AS measure, 0 AS ms, '' AS outcome, '' AS child,
-           CASE WHEN substr(workflow, 1, 5) <> 'step:' THEN 0 ELSE (
-               SELECT count(*) FROM own.heads AS job
-                WHERE job.incarnation = heads.parent_incarnation AND 'step:' || job.workflow = heads.workflow
-           ) END AS of_job
+    SELECT namespace, workflow, created_at AS at, 'started' AS measure, 0 AS ms, '' AS outcome, '' AS child
       FROM own.heads
      WHERE created_at >= :since AND created_at < :until AND (link = 1 OR rerun_of IS NOT NULL)
     UNION ALL
@@ -97,12 +83,8 @@ SELECT namespace, workflow, at / 60000 * 60000 AS minute, measure, substr(CAST(m
            CASE WHEN final_status = 'completed' THEN max(ended_at - created_at, 0) ELSE 0 END,
            CASE WHEN final_status = 'cancelled' AND deadline_at <= coalesce(cancel_requested_at, ended_at)
                 THEN 'timed-out' ELSE final_status END,
-           CASE WHEN parent_incarnation IS NULL THEN 'no' ELSE 'yes' END,
-           CASE WHEN substr(workflow, 1, 5) <> 'step:' THEN 0 ELSE (
-               SELECT count(*) FROM own.heads AS job
-                WHERE job.incarnation = heads.parent_incarnation AND 'step:' || job.workflow = heads.workflow
-           ) END
+           CASE WHEN parent_incarnation IS NULL THEN 'no' ELSE 'yes' END
       FROM own.heads
      WHERE ended_at >= :since AND ended_at < :until AND final_status <> 'continued'
   ) AS found
- GROUP BY 1, 2, 3, 4, 5, 6, 7, 8, 9;
+ GROUP BY 1, 2, 3, 4, 5, 6, 7, 8;

@@ -130,9 +130,7 @@ def _spread(counted: Iterable[Row]) -> Iterator[Row]:
     for row, span in product(counted, (HOUR, DAY)):
         at = row["minute"] - row["minute"] % span.width_ms
         least_ms = int(row["digit"].ljust(row["digits"], "0"))
-        scopes = [(row["namespace"], row["workflow"], least_ms)]
-        if not row["of_job"]:  # the totals would have each job with a queue twice
-            scopes += [(row["namespace"], ALL, 0), (ALL, ALL, 0)]
+        scopes = [(row["namespace"], row["workflow"], least_ms), (row["namespace"], ALL, 0), (ALL, ALL, 0)]
         for namespace, workflow, least in scopes:
             key = (span.width_ms, namespace, workflow, at, row["measure"], least)
             number, total_ms = sums.get(key, (0, 0))

@@ -442,7 +442,7 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView,
         wanted = {"queue": call.queue, "workflow": call.workflow, "code_version": call.code_version}
         wanted_at = {**wanted, **self._bound_polls(since)}
         return self._all(
-            "workflows", _workflow_from, namespace=call.namespace, **wanted_at, skipped=skipped, limit=limit
+            "workflows", rows.workflow_from, namespace=call.namespace, **wanted_at, skipped=skipped, limit=limit
         )
 
     def workers(self, call: c.ListWorkers, now: Instant, span_ms: int, limit: int) -> tuple[c.KnownWorker, ...]:
@@ -462,14 +462,6 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView,
 
     def oldest_hint(self) -> Instant | None:
         return self._first("oldest_hint", _instant_from)
-
-
-def _workflow_from(row: Row) -> c.KnownWorkflow:
-    members: dict[str, Any] = {
-        name: row[name] for name in ("workflow", "code_version", "queue", "polled_at", "description", "percent")
-    }
-    members |= {name: RawJson(row[name]) for name in ("input_schema", "result_schema") if row[name] is not None}
-    return c.KnownWorkflow(**members)
 
 
 def _sent_version_from(row: Row) -> SentVersion:

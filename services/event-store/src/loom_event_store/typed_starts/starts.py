@@ -11,6 +11,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.model.routed_steps import WORKFLOW_PREFIX as OF_STEPS
 from loom.kernel.store.argument_check import POSITIONAL, POSITIONAL_ONLY, REST
+from loom.kernel.store.job_queues import read_queue
 from loom_event_store.clients.operations import describe_content, refer_to
 from loom_event_store.clients.start import NAME, QUEUE
 from loom_event_store.typed_starts.names import capitalize, claim_name, clean_text, fold, name_workflows
@@ -44,7 +45,7 @@ class Starts:
             "operationId": "start" + re.sub(r"[A-Z]", r"_\g<0>", name).lower(),
             "summary": f"Start {item.workflow}",
             "description": clean_text(f"{item.description or ''}\n\nTypes of version {item.code_version}.".strip()),
-            "parameters": [_fit(each, item.queue) for each in self._untyped["parameters"] if each["name"] != NAME.name],
+            "parameters": [_fit(each, item) for each in self._untyped["parameters"] if each["name"] != NAME.name],
         }
         if (body := self._add_models(item, item.input_schema, name, "Input")) is None:
             del start["requestBody"]
@@ -85,9 +86,10 @@ def _choose_versions(known: Sequence[c.KnownWorkflow]) -> dict[str, c.KnownWorkf
     return {item.workflow: item for item in ranked if not item.workflow.startswith(OF_STEPS)}
 
 
-def _fit(parameter: Schema, queue: str) -> Schema:
+def _fit(parameter: Schema, item: c.KnownWorkflow) -> Schema:
     """Make the parameter `queue` required if a start without it would reach no worker."""
-    if parameter["name"] != QUEUE.name or queue == "default":
+    queue = item.queue
+    if parameter["name"] != QUEUE.name or queue == "default" or read_queue(item.input_schema):
         return parameter
     return parameter | {"required": True, "description": clean_text(f"The queue of the workers, such as `{queue}`.")}
 

@@ -14,7 +14,6 @@ from loom.errors import Invalid
 from loom.ids import ANY, Instant
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import encode
-from loom.kernel.model.routed_steps import name_job
 from loom.kernel.text.times import show_instant
 from loom.stores.event_store import EventStore
 from loom.wire.codec import decode_answer
@@ -74,7 +73,6 @@ async def _cancel(args: Namespace, session: Session) -> Exit:
         if args.yes:
             return await _apply(server.store, plan, args, output)
     _preview(plan, output)
-    _explain_queue(plan, args, output)
     return Exit.COMPLETED
 
 
@@ -160,32 +158,7 @@ async def _apply(
         output.say(
             "this has cancelled nothing" if total else f"no open execution matches in namespace {plan.namespace}"
         )
-    _explain_queue(plan, args, output)
     return Exit.FAILED if report.failed else Exit.COMPLETED
-
-
-def _explain_queue(plan: CancelPlan, args: Namespace, output: Output) -> None:
-    """Say that --queue misses the jobs of a @loom.job(queue=...), and suggest a command that finds them."""
-    if args.queue is None:
-        return
-    # Such a job only has a step on that queue, and none before it is due. So even without a match, some may be left.
-    output.say("--queue misses the jobs whose queue is set in @loom.job: cancel those with --workflow NAME instead")
-
-    names = {name for match in plan.cancels if (name := name_job(match.workflow))}
-    if names:
-        output.warn(
-            "some matches are only steps, whose jobs or workflows are on another queue. "
-            "If you cancel such a step, its job fails"
-        )
-    if args.parent is not None:
-        # A step's parent is the job itself, so a command that keeps this filter wouldn't find the job.
-        return
-
-    # The command keeps each other filter that a step can match, or it would cancel jobs that the user has spared.
-    kept = {name: getattr(args, name) for name in ("prefix", "group", "since", "until", "cause")}
-    for name in sorted(names)[:SHOWN_MAX]:
-        command = output.commands.format("cancel", workflow=name, **kept)
-        output.hint(command, f"if {name} is a job, finds the jobs themselves, also the running ones")
 
 
 DETAILS = """

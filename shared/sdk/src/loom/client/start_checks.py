@@ -11,8 +11,10 @@ from loom.errors import LoomError, UnfitArguments, UnknownWorkflow
 from loom.ids import ExecutionId, Namespace, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.explain.queries import POLL_SEEN_MS
+from loom.kernel.model.heads import DEFAULT_QUEUE
 from loom.kernel.store.argument_check import check_arguments, format_parameters, split_input
 from loom.kernel.store.digests import is_in_share
+from loom.kernel.store.job_queues import choose_queue, leaves_queue_open
 from loom.stores.event_store import iterate_pages
 
 PAGES_MAX = 10  # of workflows, among which the nearest name is looked for
@@ -34,8 +36,13 @@ class Doubt:
 async def locate_doubt(ask: Asker, start: c.Start, *, is_typed: bool = False) -> Doubt | None:
     """Check a start whose input is plain JSON. `is_typed`: the arguments are the words of a command."""
     everything = c.ListWorkflows(namespace=start.namespace)
+    known: Sequence[c.KnownWorkflow] = ()
+    if leaves_queue_open(start):
+        named = (await ask(replace(everything, workflow=start.workflow))).items
+        start = replace(start, queue=choose_queue(named, DEFAULT_QUEUE))
+        known = [item for item in named if item.queue == start.queue][:2]
     own = replace(everything, workflow=start.workflow, code_version=start.code_version, queue=start.queue, limit=2)
-    if not (known := (await ask(own)).items):
+    if not (known := known or (await ask(own)).items):
         neighbours = [item async for item in _list_polled(ask, replace(everything, queue=start.queue))]
         elsewhere = [item async for item in _list_polled(ask, replace(own, queue=None, limit=everything.limit))]
         if not neighbours and not elsewhere:

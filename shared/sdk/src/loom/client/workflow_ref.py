@@ -54,6 +54,7 @@ class WorkflowRef(Generic[P, R]):
 
     follows_rollout = False
     _definition: Callable[..., Any] | None = None  # the workflow function, if this program has it
+    _queue: str | None = None  # that of @loom.job
 
     def __init__(self, name: str, version: str | None, result_type: Any = Any, *, is_exact: bool = False) -> None:
         self.name = name
@@ -143,7 +144,7 @@ class WorkflowRef(Generic[P, R]):
         return await aenqueue(self, args, kwargs)
 
     def read_options(self, *allowed: str) -> StartOptions:
-        """Return the chosen options. Raises TypeError for one that isn't allowed here."""
+        """Return the chosen options, and a job's own queue. Raises TypeError for an option that isn't allowed here."""
         if "undo" in self.chosen:
             raise TypeError(f"{self.name} can't be started here with an undo: use `await ctx.run_child(...)`")
         if "id" in self.chosen and "inherit_tags" in allowed:
@@ -154,6 +155,8 @@ class WorkflowRef(Generic[P, R]):
             )
         if wrong := [name for name in self.chosen if name not in allowed]:
             raise TypeError(f"{self.name} can't be started here with {', '.join(wrong)}: use {', '.join(allowed)}")
+        if self._queue is not None:
+            return {**self.chosen, "queue": self._queue}
         return self.chosen
 
     def arrange_input(self, args: Sequence[Any], kwargs: dict[str, Any]) -> list[Any] | dict[str, Any]:

@@ -42,9 +42,6 @@ def is_withdrawn(outcome: object) -> bool:
     return isinstance(outcome, dict) and outcome.get("by") in ("parent", "request") and not outcome.get("detail")
 
 
-def name_job(workflow: str) -> str | None:
-    """Return the job whose function a workflow runs, if a job of that name exists. None for other workflows.
-
-    A job's step has the job's name. People count the two executions as one.
-    """
+def name_step(workflow: str) -> str | None:
+    """Return the step whose attempts this workflow makes, or None for other workflows."""
     return workflow.removeprefix(WORKFLOW_PREFIX) if workflow.startswith(WORKFLOW_PREFIX) else None

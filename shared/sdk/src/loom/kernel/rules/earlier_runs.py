@@ -12,6 +12,7 @@ from loom.ids import ANY, Chain, ExecutionRef, Incarnation, SeenChain, Token
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import NULL, RawJson, encode
+from loom.kernel.rules.idempotency import respell_queue
 from loom.kernel.store.change import TxContext, Write, WriteSeenKey
 from loom.kernel.store.digests import chain_id, digest_of
 from loom.kernel.store.seen_keys import CALL, CHAIN, MESSAGE, SeenKey
@@ -89,6 +90,9 @@ def remember_stop(call: _Stop, run: Head, tx: TxContext) -> tuple[Write, ...]:
 
 def _recall(view: View, call: c.Start | _Stop) -> SeenKey | None:
     seen = view.seen_key(call.namespace, call.execution_id, f"{CALL}{call.batch_id}")
+    if seen is not None and seen.digest != digest_of(call) and isinstance(call, c.Start):
+        run = view.head_of(seen.incarnation)
+        call = respell_queue(call, seen.digest, None if run is None else run.queue)
     if seen is not None and seen.digest != digest_of(call):
         raise KeyReused(
             f"the Idempotency-Key {call.batch_id} was used for another call on {call.execution_id}",

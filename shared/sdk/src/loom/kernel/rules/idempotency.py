@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 from loom.errors import KeyReused
 from loom.ids import ANY, Credential, SeenIncarnation
+from loom.kernel.calls import Start
 from loom.kernel.model.events import Event, split_payload
-from loom.kernel.model.heads import Head
+from loom.kernel.model.heads import DEFAULT_QUEUE, Head
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store.digests import digest_of
 from loom.kernel.store.view import View
@@ -58,6 +60,18 @@ def first_event(
             execution_id=head.execution_id,
         )
     return event
+
+
+def respell_queue(call: Start, digest: str | None, queue: str | None) -> Start:
+    """Return the start with the queue that its first try has named. That try has this digest, and runs on `queue`.
+
+    A deploy may give a job a queue, or another one. A start that is repeated afterwards is still the same start.
+    """
+    if call.queue is not None:
+        for named in (queue or DEFAULT_QUEUE, DEFAULT_QUEUE):  # a start by name says `default`, wherever it runs
+            if digest_of(moved := replace(call, queue=named)) == digest:
+                return moved
+    return call
 
 
 def pass_on_start_key(head: Head, first: Event | None) -> str | None:

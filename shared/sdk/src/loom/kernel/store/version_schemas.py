@@ -9,12 +9,13 @@ from loom.ids import Instant, Namespace
 from loom.kernel import calls as c
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store.argument_check import PRESET
+from loom.kernel.store.job_queues import QUEUE
 from loom.kernel.store.json_schema import read_names
 from loom.kernel.store.view import View
 
 DEPTH_MAX = 64  # deeper parts are compared with their descriptions
 
-_PROSE = ("description", "examples")
+_PROSE = ("description", "examples", QUEUE)  # these say nothing about the values
 _WITH_SCHEMAS_BY_NAME = ("properties", "patternProperties", "$defs")
 _WITH_DATA = ("const", "enum", "default", "discriminator", PRESET)
 

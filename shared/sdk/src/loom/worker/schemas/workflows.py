@@ -23,6 +23,7 @@ from loom.kernel.store.argument_check import (
     REST,
     UNCHECKED,
 )
+from loom.kernel.store.job_queues import QUEUE
 from loom.kernel.store.validation import text_form
 from loom.worker.registry import Workflow
 from loom.worker.schemas.gaps import WithHiddenChoices, may_accept_more
@@ -40,11 +41,13 @@ def describe_workflow(workflow: Workflow[..., Any]) -> c.WorkflowDescription:
     annotations = {each.name: read_annotation(workflow.function, each.name, with_extras=extras) for each in parameters}
     schemas, definitions = _generate(annotations, "validation")
     results, result_definitions = _generate({"": workflow.result_type}, "serialization")
+    queue = {} if workflow._queue is None else {QUEUE: workflow._queue}
+    input_schema = _encode(_arrange(parameters, schemas) | definitions | queue)
     return c.WorkflowDescription(
         workflow=workflow.name,
         code_version=workflow.version or "0",
         description=_read_docstring(workflow),
-        input_schema=_encode(_arrange(parameters, schemas) | definitions) or _encode(_arrange(parameters, {})),
+        input_schema=input_schema or _encode(_arrange(parameters, {}) | queue),
         result_schema=_encode(results.get("", {}) | result_definitions),
     )
 
