@@ -10,7 +10,7 @@ RELEASED = 25  # these can't change
 
 def list_locking(script):
     """Return the older tables that stay locked for a build. With IF NOT EXISTS, `loom migrate` builds it beforehand."""
-    indexed = re.findall(r"CREATE (?:UNIQUE )?INDEX \w+\s+ON (\w+)", script)
+    indexed = re.findall(r"CREATE (?:UNIQUE )?INDEX \w+\s+ON ([\w.]+)", script)
     return [table for table in indexed if f"CREATE TABLE {table} " not in script]
 
 

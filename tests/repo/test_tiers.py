@@ -31,6 +31,8 @@ def test_each_test_file_belongs_to_exactly_one_target():
     files = set(list_files()) - {
         "examples/tutorial/test_orders.py",
         "examples/django_shop/test_shop.py",
+        "examples/fastapi_exports/test_app.py",
+        "examples/flask_exports/test_app.py",
     }  # run by other tests
 
     assert find_misplaced(files, [path for target in TARGETS for path in read_paths(target)]) == {}

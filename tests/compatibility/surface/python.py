@@ -51,7 +51,7 @@ RETURNED = {
     "loom.client": (
         "DecidedApproval", "Execution", "Firing", "LogEvent", "OpenApproval", "Outcome", "Schedule", "StartOptions",
         "StepUpdate", "WorkflowRef", "CancelPreview", "CancelReport", "CancelMatch", "Balance", "StepRecord",
-        "StepLog",
+        "StepLog", "Description",
     ),
     "loom.kernel": (
         "AuditFinding", "CancelRequested", "Cause", "Ended", "Head", "PastEffect", "Reason", "Repaired", "RerunPreview",

@@ -64,6 +64,7 @@ async def await_backends(url, count):
 
 async def test_all_clients_of_a_process_share_one_connection_from_their_first_call(url, monkeypatch):
     monkeypatch.setenv("LOOM_URL", mark(url).replace("postgresql://", "postgresql+psycopg://"))
+    monkeypatch.setattr("loom.client.links.is_in_test", lambda: False)
     first, second = loom.Client(), loom.Client(mark(url), namespace="other")
     assert await query(url, BACKENDS) == []
 
@@ -258,6 +259,7 @@ async def tour_executions(client):
     (approval,) = await until(lambda: read_all(client.approvals()))
     assert await client.status("desk") == "open"
     assert "approval" in (await client.why("desk")).sentence
+    assert (await client.describe("desk")).progress == "open"
     await client.set_budget("desk", amount=7, unit="usd")
     assert [each.amount for each in await client.budgets("desk")] == [7]
     await client.decide("desk", approval.key, True)

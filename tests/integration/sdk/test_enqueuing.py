@@ -7,7 +7,7 @@ import sys
 import pytest
 
 import loom
-from loom.client import enqueuing
+from loom.client import enqueuing, links
 from loom.client.destinations import Offers
 from loom.clock import SystemClock
 from loom.errors import StoreUnavailable
@@ -68,6 +68,7 @@ def test_the_next_test_has_no_loom():
 @pytest.fixture
 def outside_tests(monkeypatch):
     monkeypatch.setattr(enqueuing, "is_in_test", lambda: False)
+    monkeypatch.setattr(links, "is_in_test", lambda: False)
     monkeypatch.setattr(Offers, "chosen", None)
     enqueuing._open_default.cache_clear()
     clients = []
@@ -196,3 +197,14 @@ def test_a_sync_test_of_fastapi_gets_its_jobs_run(tmp_path):
 
     assert code == 0, output
     assert "3 passed" in output
+
+
+async def test_a_handler_in_a_process_enqueues_in_bulk_and_awaits_a_result():
+    client = loom.Client(MemoryEventStore(SystemClock()), codec=Reversed())
+    async with run_worker(client, [send_mail, jobs.fail_with_handler], idle_ms=20):
+        failed = await client.start(jobs.fail_with_handler, 2)
+        await client.outcome(failed.id, timeout=PATIENCE_S)
+
+        await client.result(f"{failed.id}~failed{int(failed.incarnation)}", timeout=PATIENCE_S)
+
+        assert await client.result("sorry-1", timeout=PATIENCE_S) == SENT

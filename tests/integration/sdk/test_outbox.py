@@ -16,8 +16,8 @@ import sqlalchemy
 from alembic.autogenerate import produce_migrations, render_python_code
 from alembic.migration import MigrationContext
 from alembic.operations import Operations
-from sqlalchemy.ext.asyncio import AsyncSession, async_scoped_session, async_sessionmaker, create_async_engine
-from sqlalchemy.orm import Session, scoped_session, sessionmaker
+from sqlalchemy.ext.asyncio import AsyncSession, create_async_engine
+from sqlalchemy.orm import Session
 
 import loom
 from loom import tracing
@@ -33,6 +33,7 @@ from loom.stores.memory import MemoryEventStore
 from loom.subjects import KeyedCodec
 from tests.fixtures.documents import list_blocks
 from tests.fixtures.proxy import running_proxy
+from tests.fixtures.sdk.transactions_of_drivers import WAYS, make_engine, through_asyncpg
 from tests.fixtures.served_store import run_worker
 from tests.fixtures.spans import record_spans
 
@@ -100,86 +101,10 @@ async def shop(postgres, shell):
     await postgres.drop_database(name)
 
 
-async def through_asyncpg(shop, write):
-    async with shop.pool.acquire() as connection, connection.transaction():
-        await write(connection)
-
-
-async def through_psycopg(shop, write):
-    with psycopg.connect(shop.url) as connection:
-        await write(connection)
-
-
-async def through_async_psycopg(shop, write):
-    async with await psycopg.AsyncConnection.connect(shop.url) as connection:
-        await write(connection)
-
-
-async def through_psycopg_block(shop, write):
-    with psycopg.connect(shop.url, autocommit=True) as connection, connection.transaction():
-        await write(connection.cursor())
-
-
-async def through_psycopg2(shop, write):
-    with closing(psycopg2.connect(shop.url)) as connection, connection:
-        await write(connection)
-
-
-async def through_psycopg2_block(shop, write):
-    with closing(psycopg2.connect(shop.url)) as connection:
-        connection.autocommit = True
-        with connection, connection.cursor() as cursor:
-            await write(cursor)
-
-
-def make_engine(shop, create=sqlalchemy.create_engine, driver="psycopg", **options):
-    return create(shop.url.replace("postgresql:", f"postgresql+{driver}:"), poolclass=sqlalchemy.NullPool, **options)
-
-
-async def through_scoped_session(shop, write):
-    session = scoped_session(sessionmaker(make_engine(shop, driver="psycopg2")))
-    with closing(session):
-        await write(session)
-        session.commit()
-
-
-async def through_async_scoped_session(shop, write):
-    session = async_scoped_session(async_sessionmaker(make_engine(shop, create_async_engine)), asyncio.current_task)
-    async with session.begin():
-        await write(session)
-
-
-async def through_session(shop, write):
-    with Session(make_engine(shop)) as session, session.begin():
-        await write(session)
-
-
-async def through_async_session(shop, write):
-    async with AsyncSession(make_engine(shop, create_async_engine, "asyncpg")) as session, session.begin():
-        await write(session)
-
-
-async def through_engine(shop, write):
-    with make_engine(shop).begin() as connection:
-        await write(connection)
-
-
 @pytest.mark.exhaustive(every=11)
 @pytest.mark.parametrize(
     ("through", "is_async"),
-    [
-        (through_asyncpg, True),
-        (through_psycopg, False),
-        (through_async_psycopg, True),
-        (through_psycopg_block, False),
-        (through_psycopg2, False),
-        (through_psycopg2_block, False),
-        (through_scoped_session, False),
-        (through_async_scoped_session, True),
-        (through_session, False),
-        (through_async_session, True),
-        (through_engine, False),
-    ],
+    WAYS,
 )
 async def test_only_a_committed_start_runs(shop, through, is_async):
     """Its arguments arrive whole, also text that looks like a parameter of a statement."""
@@ -648,3 +573,17 @@ async def test_the_command_names_a_missing_table_and_a_missing_url(shop, shell):
 
     assert "loom outbox sql" in (await shell("outbox", "list", "--database", shop.url)).err
     assert "--database URL" in (await shell("outbox", "relay")).err
+
+
+def test_declared_tables_can_be_created_on_sqlite():
+    """An application's tests create all its tables there."""
+    metadata = sqlalchemy.MetaData()
+    loom.Outbox.declare_table(metadata)
+    loom.receipts.declare_table(metadata)
+    engine = sqlalchemy.create_engine("sqlite://")
+
+    metadata.create_all(engine)
+
+    assert sqlalchemy.inspect(engine).get_table_names() == ["loom_outbox", "loom_receipts"]
+    assert "now()" not in str(sqlalchemy.schema.CreateTable(metadata.tables["loom_outbox"]).compile(engine))
+    engine.dispose()

@@ -26,6 +26,7 @@ from sqlalchemy.orm import DeclarativeBase, Mapped, mapped_column, scoped_sessio
 
 import loom
 from loom import receipts
+from loom.client.destinations import ClientDestination, Offers, offer
 from loom.clock import ManualClock, SystemClock
 from loom.kernel import calls as c
 from loom.outbox import transactions as drivers
@@ -40,6 +41,7 @@ from loom.worker.step_options import contention, transactions
 from loom.worker.this_step import as_this_step, enter_call
 from tests.fixtures.documents import list_blocks
 from tests.fixtures.mutants.patches import patch_function
+from tests.fixtures.mutants.rewriting import rewrite_in_place
 from tests.fixtures.served_store import run_worker
 from tests.fixtures.waiting import until
 
@@ -952,3 +954,91 @@ async def test_a_job_commits_its_transaction_once(bank):
     bank.points["after the commit"] = fail_once()
 
     assert [await bank.run(insert)] == await bank.rows()
+
+
+@loom.job
+async def send_receipt(id: int) -> int:
+    return id
+
+
+def make_order(bank, *, failures=0, **options):
+    """Return a job that inserts a row, enqueues its receipt, and then fails in its first attempts."""
+
+    @loom.job(transaction=bank.connect, retry=QUICK)
+    async def order(connection) -> str:
+        id = await send_receipt.options(**options).aenqueue(await connection.fetchval(INSERT))
+        if loom.this_step().attempt <= failures:
+            raise ValueError("out of stock")
+        return id
+
+    return order
+
+
+async def list_receipts(bank):
+    """Return the argument of each receipt that has been enqueued."""
+    ids = [head.execution_id async for head in bank.client.list(workflow="send_receipt")]
+    return [event.payload["input"][0] for id in ids async for event in bank.client.events(id) if event.seq == 1]
+
+
+@pytest.mark.parametrize(("failures", "rows"), [(2, [3]), (3, [])])
+async def test_only_the_attempt_that_commits_enqueues(bank, failures, rows):
+    outcome = await bank.run(make_order(bank, failures=failures))
+
+    assert await bank.rows() == rows
+    assert await list_receipts(bank) == rows
+    assert not rows or (await bank.client.get(outcome)).workflow == "send_receipt"
+
+
+async def test_sync_job_enqueues_after_its_commit_also_from_a_bulk(bank):
+    @loom.job(transaction=partial(psycopg.connect, bank.url), retry=QUICK)
+    def order(connection) -> None:
+        with loom.bulk():
+            send_receipt.enqueue(connection.execute(INSERT).fetchone()[0])
+        if loom.this_step().attempt == 1:
+            raise ValueError("out of stock")
+
+    await bank.run(order)
+
+    assert await list_receipts(bank) == [2]
+
+
+async def test_enqueue_survives_a_worker_that_is_lost_after_the_commit(bank):
+    order = make_order(bank)
+    bank.points["after the commit"] = gate = Gate()
+    await bank.client.start(order.options(id="e"))
+
+    async with bank.work(order, concurrency=1):
+        await gate.reached.wait()
+        assert await list_receipts(bank) == []
+        await bank.evict()
+        async with bank.work(order):
+            await bank.outcome()
+        after_takeover = await list_receipts(bank)
+        gate.opened.set()
+        await until(lambda: bank.open == 0)
+
+    assert after_takeover == [1]
+    assert await list_receipts(bank) == [1]
+
+
+async def test_receipt_that_forgets_its_enqueues_is_noticed(bank):
+    mutant = rewrite_in_place(transactions.Receipt.close, "enqueued is not None", "False")
+    with mutant, pytest.raises(AssertionError):
+        await test_enqueue_survives_a_worker_that_is_lost_after_the_commit(bank)
+
+
+async def test_taken_id_after_the_commit_is_logged(bank, caplog):
+    await bank.client.start(send_receipt.options(id="taken"), 0)
+
+    assert await bank.run(make_order(bank, id="taken")) == "taken"
+
+    assert "its enqueue of taken was refused" in caplog.text
+
+
+async def test_direct_call_enqueues_after_its_commit(bank):
+    with offer(Offers.of_tests, [ClientDestination(bank.client)]):
+        with pytest.raises(ValueError, match="out of stock"):
+            await make_order(bank, failures=1)()
+        await make_order(bank)()
+
+    assert await list_receipts(bank) == [2]

@@ -7,11 +7,12 @@ from pathlib import Path
 import pytest
 
 from tests.fixtures.cli.processes import PATIENCE_S, environ
+from tests.fixtures.ports import keepable_ports
 
-SERVER = ("aiokafka", "grpc", "obstore", "opentelemetry.exporter", "opentelemetry.sdk", "prometheus_client")
+SERVER = ("aiokafka", "grpc", "obstore", "opentelemetry.exporter.otlp", "google")
 EMBEDDED = (
     *("asyncpg", "cryptography", "fastapi", "htpy", "httptools", "jwt", "starlette", "tenacity", "uvicorn", "uvloop"),
-    "zstandard",
+    *("zstandard", "opentelemetry.exporter.prometheus", "opentelemetry.sdk", "prometheus_client"),
 )
 PROGRAM = """
 import sys
@@ -57,3 +58,15 @@ def test_clients_and_workers_need_no_server_packages(words: tuple[str, ...], tmp
     result = loom(*words, "--url", "http://127.0.0.1:1", cwd=tmp_path)
 
     assert "loom: unavailable: 127.0.0.1:1 can't be reached" in result.stderr
+
+
+@pytest.mark.parametrize("words", ["doctor", "run hello.py --start --metrics-port 0"])
+def test_doctor_and_metrics_only_need_the_extra_embedded(words, tmp_path):
+    """They get as far as connecting to the server."""
+    assert loom("new", "hello", cwd=tmp_path).returncode == 0
+    words = words.replace("port 0", f"port {keepable_ports(1)[0]}")
+
+    result = loom(*words.split(), "--url", "http://127.0.0.1:1", cwd=tmp_path, without=SERVER)
+
+    assert "install Loom again" not in result.stderr + result.stdout
+    assert "127.0.0.1:1" in result.stderr + result.stdout

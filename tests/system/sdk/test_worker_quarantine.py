@@ -82,6 +82,11 @@ async def step_often(ctx: loom.Context) -> None:
 async def exit_process(ctx: loom.Context) -> None:
     os._exit(3)
 
+@loom.hooks.on_failure
+def tell(failure) -> None:
+    with open("told", "a") as file:
+        print(failure.kind, failure.execution_id, failure.error, file=file)
+
 monitor.FAILED_DELAY_MS = 100
 monitor.read_memory = lambda: Memory(limit=500 << 20, left=0 if Path("full").exists() else 100 << 20)
 
@@ -269,3 +274,14 @@ async def test_workers_inside_other_programs_claim_no_quarantined_executions():
 @loom.workflow
 async def idle(ctx: loom.Context) -> None:
     """Do nothing."""
+
+
+async def test_the_failure_hook_hears_of_a_poison_execution(url: str, tmp_path: Path):
+    """The store blocks it, so no worker ever runs it to its block."""
+    async with loom.Client(url) as client:
+        suspect = await quarantine(client, tmp_path, "exit_process")
+        with run_worker(url, tmp_path):
+            told = await until(lambda: (tmp_path / "told").exists() and (tmp_path / "told").read_text())
+
+        assert told.startswith(f"blocked {suspect} the workflow function ended its process")
+        assert (await client.describe(suspect)).state == "blocked"

@@ -99,7 +99,7 @@ def test_each_code_has_a_story_or_a_reason():
 async def test_the_need_of_a_blocked_run_names_the_schedule_that_waits_for_it(env, overlap, is_held):
     """Otherwise the operator wouldn't know that the block is urgent."""
 
-    @loom.job(schedule=loom.Every(DAY, overlap=overlap))
+    @loom.job(schedule=loom.Every(DAY, overlap=overlap), on_bug="block")
     def report():
         raise KeyError("total")
 

@@ -9,6 +9,7 @@ import pytest
 import loom
 from loom.hooks import FAILURE_HOOKS
 from loom.kernel import calls as c
+from loom.kernel.model.parks import Operator, OperatorWait
 from loom.testing import Loom, run_virtually
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.replay.unwindings import Unwindings
@@ -365,3 +366,47 @@ def test_a_mutant_fails_its_test(test, change):
     """Negative control."""
     with rewrite(*change), pytest.raises(AssertionError):
         test()
+
+
+async def test_check_fails_for_a_failure_until_its_time_has_passed():
+    """Otherwise one failure would keep the alarm ringing for days."""
+    shell = Shell()
+    await shell.start("order-1")
+    await shell.end("order-1", "EXECUTION_FAILED")
+
+    recent = await shell("needs", "--check", "10m")
+    shell.clock.advance(11 * 60_000)
+    later = await shell("needs", "--check", "10m")
+
+    assert recent.exit == 1
+    assert "check failed" in recent.err
+    assert later.exit == 0
+    assert "failed" in later.out
+
+
+async def test_check_fails_for_work_that_has_been_queued_for_longer():
+    """A dead worker can't report itself."""
+    shell = Shell()
+    await shell.start("order-1")
+
+    shell.clock.advance(9 * 60_000)
+    early = await shell("needs", "--check", "10m")
+    shell.clock.advance(2 * 60_000)
+    late = await shell("needs", "--check", "10m")
+
+    assert early.exit == 0
+    assert late.exit == 1
+    assert "work on the queue 'default' has waited for 11m" in late.err
+    assert (await shell("needs")).exit == 0
+
+
+async def test_check_fails_for_a_blocked_execution_of_any_age():
+    """It stays stuck until somebody acts."""
+    shell = Shell()
+    await shell.start("order-1")
+    await shell.park(await shell.claim("order-1"), OperatorWait(id="blocked", operator=Operator(reason="a bug")))
+
+    shell.clock.advance(86_400_000)
+
+    assert (await shell("needs", "--check", "10m")).exit == 1
+    assert (await shell("show", "order-1", "--json")).document["state"] == "blocked"

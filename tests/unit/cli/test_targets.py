@@ -12,7 +12,11 @@ from loom_cli.loading.modules import NoTarget
 from loom_cli.loading.targets import Targets
 from tests.fixtures.cli.shell import Shell
 
-find_workflows = Targets(pytest.fail).find_workflows
+
+def find_workflows(*targets, **options):
+    """Load the targets as one command does."""
+    return Targets(pytest.fail).find_workflows(*targets, **options)
+
 
 TWO = """
 import loom
@@ -64,7 +68,8 @@ def here(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
         ("shop:order", ["order@0"]),
         ("shop.py:pay", ["pay-out@2"]),
         ("shop:pay-out", ["pay-out@2"]),
-        ("inner.flows", ["order@0"]),
+        ("inner.flows", ["order@0", "pay-out@2"]),
+        ("inner.flows:order", ["order@0"]),
     ],
 )
 def test_loom_run_accepts_a_file_a_module_or_one_workflow(here: Path, target: str, keys: list[str]) -> None:
@@ -134,7 +139,7 @@ def test_a_workflow_with_two_names_in_a_module_is_found_once(here: Path) -> None
     """Negative control for two workflows with the same name and version."""
     (here / "alias.py").write_text("from shop import order\nsame = order")
 
-    assert [workflow.key for workflow in find_workflows("alias")] == ["order@0"]
+    assert [workflow.key for workflow in find_workflows("alias")] == ["order@0", "pay-out@2"]
 
 
 def test_start_hint_lists_only_required_parameters(here: Path) -> None:
@@ -220,3 +225,61 @@ def test_a_decorator_above_a_job_is_refused(here: Path) -> None:
 
     with pytest.raises(NoTarget, match=r"put @loom\.job on top"):
         find_workflows("office.py")
+
+
+MAIL = """
+import loom
+
+@loom.job
+def send_mail() -> None: ...
+
+@loom.job(schedule=loom.Every(60))
+def digest() -> None: ...
+"""
+
+FACTORY = """
+import loom
+
+def create_app():
+    import mail_jobs
+
+    @loom.job(on_failure=lambda error: None)
+    def inner() -> None: ...
+
+app = create_app()
+"""
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        ("factory.py", ["send_mail", "digest", "inner"]),
+        ("factory.py --queue other", ["send_mail", "inner"]),
+        ("own.py", ["send_mail", "digest", "inner"]),
+        ("own.py:send_mail", ["send_mail"]),
+    ],
+)
+def test_a_worker_gets_all_jobs_that_its_target_has_loaded(here: Path, words: str, expected: list[str]) -> None:
+    """It takes no schedule to another queue, and the target's own job wins over an imported one of that name."""
+    (here / "mail_jobs.py").write_text(MAIL)
+    (here / "factory.py").write_text(FACTORY)
+    (here / "own.py").write_text("import factory, loom\n@loom.job(version='own')\ndef send_mail(): ...")
+    run._declare(parser := ArgumentParser())
+
+    code = run._load(parser.parse_args(words.split()), Targets(pytest.fail))
+
+    assert [each.name for each in code.workflows] == expected
+    assert (code.workflows[0].version == "own") == words.startswith("own")
+
+
+def test_two_loaded_jobs_of_one_name_are_left_out_with_a_warning(here: Path) -> None:
+    """Either one could be the wrong code for the waiting jobs."""
+    (here / "mail_jobs.py").write_text(MAIL)
+    (here / "other_mail.py").write_text("import loom\n@loom.job\ndef send_mail(): ...")
+    (here / "both.py").write_text("import mail_jobs, other_mail")
+    warnings = []
+
+    found = Targets(warnings.append).find_workflows("both.py")
+
+    assert [each.name for each in found] == ["digest"]
+    assert warnings == ["send_mail@0 doesn't run, because mail_jobs and other_mail define it: import one by its name"]

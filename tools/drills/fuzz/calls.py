@@ -494,6 +494,7 @@ def reads(call: type[Any]) -> None:
 for _call in (c.ReadHead, c.ReadEvents, c.ReadPark, c.ReadInbox, c.ReadChildren, c.ReadOutcomes, c.ReadPins, c.ReadWhy):
     reads(_call)
 reads(c.ReadStory)
+reads(c.DescribeExecution)
 reads(c.ReadOwnership)
 
 

@@ -34,7 +34,8 @@ SECTIONS = {
     " Workflow loom.workflow_ref WorkflowRef StartOptions",
     "steps": "loom.job Job loom.step Step loom.Retry loom.Rate loom.this_step ThisStep Checkpoint"
     " loom.hooks.* loom.receipts.*",
-    "clients": "loom.Client Execution loom.wait loom.use_client loom.Outbox loom.reruns.*",
+    "clients": "loom.describe Description loom.result loom.cancel loom.bulk"
+    " loom.Client Execution loom.wait loom.use_client loom.Outbox loom.reruns.*",
     "schedules": "loom.Cron loom.Every Schedule Firing loom.flow.*",
     "workers": "loom.run_worker loom.Worker *.Warm loom.embedded Embedded",
     "codecs": "loom.Codec *.KeyedCodec",

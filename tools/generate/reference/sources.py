@@ -42,9 +42,14 @@ def find_class(cls: type) -> Definition:
 
 def read_own_members(cls: type) -> dict[str, Definition]:
     """Return what the class defines, and what its constructor assigns, in the order of the source."""
-    members = dict(_list_definitions(find_class(cls).node.body))
+    members = dict(_list_definitions([node for node in find_class(cls).node.body if not _is_setter(node)]))
     assigned = _list_definitions(members["__init__"].node.body) if "__init__" in members else ()
     return members | {name[5:]: each for name, each in assigned if name[:5] == "self." and name[5:] not in members}
+
+
+def _is_setter(node: ast.stmt) -> bool:
+    """The getter of a property has its type and its docstring."""
+    return any(ast.unparse(each).endswith(".setter") for each in getattr(node, "decorator_list", ()))
 
 
 def list_own_bases(cls: type) -> list[type]:

@@ -36,7 +36,7 @@ from loom_servicekit.contact import Contact
 from loom_servicekit.database.contact_watch import ContactWatch
 from loom_servicekit.replicas.heartbeats import Heartbeats
 from loom_servicekit.replicas.leadership import new_owner
-from loom_servicekit.service import Service
+from loom_servicekit.service import Background, Service
 
 TIMERS_S = 5.0  # for the timers service to respond; less than the time limit of a client
 
@@ -71,7 +71,14 @@ def build_service(
     shards = ShardMap(store, settings.shard)
     router = Router(shards, forwards=notifying is None, contact=contact)
     watches = (ContactWatch(contact, settings.db_url),) if contact and settings.db_url else ()
-    own = store if shards.is_fixed else OwnNamespaces(store, shards)
+    own: EventStore = store if shards.is_fixed else OwnNamespaces(store, shards)
+    writer = NotifyingStore(own)
+    start_relays: tuple[Background, ...] = ()
+    if starts := getattr(store, "committed_starts", None):  # only Postgres can have an application's transactions
+        from loom_event_store.postgres.committed_starts import DeliveringStore, StartRelay
+
+        own = DeliveringStore(own, starts, writer)
+        start_relays = (StartRelay(starts, writer, lambda: relay.is_leader),)
     polls = LongPolls(own, bus)
     hints = DirectHints(bus)
     shards.on_change = polls.notify_all
@@ -83,6 +90,7 @@ def build_service(
     stats_loop = StatsLoop(store)
 
     on_write = Wakeups(polls, hints, relay, stats_loop.track_write).on_write
+    writer.on_write = on_write
     if notifying is not None:
         notifying.on_write = on_write
     backend = Backend(own, settings.limits, polls, on_write, router)
@@ -108,6 +116,7 @@ def build_service(
             *watches,
             *shards.defer(
                 relay,
+                *start_relays,
                 Heartbeats(store, "event-store", owner, requires_store=False),
                 GateOpener(store),
                 BacklogWatch(store, owner),

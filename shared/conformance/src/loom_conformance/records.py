@@ -327,6 +327,23 @@ async def reports_end_with_the_result_of_their_step(harness: Harness) -> None:
     check_equal(await execution.read_reports(), ())
 
 
+@SUITE.case
+async def description_has_the_last_report_and_then_the_result(harness: Harness) -> None:
+    """A status page gets both from one call."""
+    execution = await harness.start_owned()
+    await execution.report("answer", 0, "The")
+    await execution.report("answer", 1, "cat", "sat")
+    call = c.DescribeExecution(**execution.at)
+
+    running = await harness.store.ask(call)
+    await execution.append("EXECUTION_COMPLETED")
+    completed = await harness.store.ask(call)
+
+    check_equal(running, c.ExecutionDescription(state="running", progress=RawJson('"sat"'), reported_by="answer"))
+    check_equal(completed.state, "completed")
+    check_equal(completed.progress, None)
+
+
 async def _read_reasons(execution: Execution, code: str) -> list[c.Reason]:
     why = await execution.store.ask(c.ReadWhy(**execution.at))
     return [reason for reason in why.reasons if reason.code == code]

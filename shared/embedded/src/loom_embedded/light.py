@@ -22,6 +22,7 @@ from loom_embedded.retries import repeat_call
 from loom_embedded.schemas import SCHEMAS
 from loom_embedded.stand_by import MARK
 from loom_event_store.polls.direct_hints import DirectHints, is_runnable_start
+from loom_event_store.postgres.committed_starts import DeliveringStore
 from loom_event_store.postgres.store import PostgresEventStore
 from loom_event_store.routing.own_store import OwnNamespaces
 from loom_event_store.routing.shard_map import ShardMap
@@ -49,7 +50,7 @@ class _Settings:
 
 
 @asynccontextmanager
-async def open_light_store(url: str, environ: Mapping[str, str], *, creates: bool) -> AsyncIterator[LightStore]:
+async def open_light_store(url: str, environ: Mapping[str, str], *, creates: bool) -> AsyncIterator[EventStore]:
     """Connect, on a thread that does nothing else. Raises StoreUnavailable, InvalidUrl and SettingsError."""
     exempt_thread()
     check_url(url)
@@ -65,7 +66,8 @@ async def open_light_store(url: str, environ: Mapping[str, str], *, creates: boo
         bus = PostgresBus(pool)
         hints = DirectHints(bus)
         stack.push_async_callback(hints.stop)
-        yield LightStore(of_shard, bus, hints, _Services(url, stack))
+        light = LightStore(of_shard, bus, hints, _Services(url, stack))
+        yield DeliveringStore(light, store.committed_starts, light)
 
 
 class LightStore:

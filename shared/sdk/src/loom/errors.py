@@ -316,6 +316,10 @@ class ExecutionFailed(_Failed):
     `print(error.traceback)`. Its messages may quote personal data, so `str(error)` and your logs don't have it.
     """
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Allow a copy or a pickle, which each attempt at a job's `on_failure` handler gets."""
+        return type(self), (self.name, self.type_name, self.message), vars(self)
+
 
 class ReplyTimeout(TimeoutError):
     """`ask` timed out. If `withdrawn` is true, the workflow will never see the request.

@@ -54,6 +54,8 @@ def declare_table(metadata: Any) -> None:
     sql = import_module("sqlalchemy")
     if "loom_receipts" in metadata.tables:
         return
+    # Tests often create all tables on SQLite, which has no arrays.
+    numbers = import_module("sqlalchemy.dialects.postgresql").ARRAY(sql.BigInteger).with_variant(sql.Text(), "sqlite")
     sql.Table(
         "loom_receipts",
         metadata,
@@ -61,10 +63,10 @@ def declare_table(metadata: Any) -> None:
         sql.Column("execution_id", sql.Text, primary_key=True),
         sql.Column("started_ms", sql.BigInteger, primary_key=True),
         sql.Column("key", sql.Text, primary_key=True),
-        sql.Column("attempt", import_module("sqlalchemy.dialects.postgresql").ARRAY(sql.BigInteger), nullable=False),
+        sql.Column("attempt", numbers, nullable=False),
         sql.Column("result", sql.LargeBinary),
         sql.Column("types", sql.LargeBinary),
-        sql.Column("written_at", sql.DateTime(timezone=True), nullable=False, server_default=sql.text("now()")),
+        sql.Column("written_at", sql.DateTime(timezone=True), nullable=False, server_default=sql.func.now()),
         schema=sql.BLANK_SCHEMA,  # Loom's statements name none
     )
 

@@ -185,7 +185,7 @@ def test_loom_package_exports_only_its_public_names():
     public = {name for name in dir(loom) if not name.startswith("_") and not inspect.ismodule(getattr(loom, name))}
 
     assert public == set(loom.__all__)
-    assert len(loom.__all__) <= 27
+    assert len(loom.__all__) <= 31
 
 
 @loom.workflow

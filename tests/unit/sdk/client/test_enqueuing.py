@@ -274,7 +274,7 @@ async def test_a_store_that_needs_the_blocked_loop_names_aenqueue():
             return await super().ask(call)
 
     async with work(Slow(SystemClock())):
-        with pytest.raises(RuntimeError, match=r"write `await send_mail\.aenqueue"):
+        with pytest.raises(RuntimeError, match=r"write `await job\.aenqueue"):
             send_mail.enqueue("ada")
 
 
@@ -299,7 +299,7 @@ def run(test, *arguments):
 
 IN_STEP = partial(test_a_step_uses_the_namespace_and_codec_of_its_worker, jobs.from_sync)
 IN_WORKFLOW = partial(test_a_workflow_function_is_refused_and_gets_the_ways_to_a_child, is_async=True)
-CHOOSE = enqueuing._choose_destination
+CHOOSE = enqueuing.choose_destination
 MUTANTS = (
     (outgoing.spell_key, "BATCH_ID.why_not(str(key))", "True", test_a_plain_key_keeps_its_spelling),
     (CHOOSE, "step is not None and", "False and", IN_STEP),

@@ -197,7 +197,7 @@ def test_payload_fields_are_recognised_by_their_type() -> None:
     """The types of the calls are the only list of them."""
     schemas = {"input_schema", "result_schema"}
     asks = {"show", "schema", "decision", "reply", "reply_types", "next_start"}
-    payloads = {"payload", "input", "failure", "outcome", "meta", "values", "types", "old_values", "result"}
+    payloads = {"payload", "input", "failure", "outcome", "meta", "values", "types", "old_values", "result", "progress"}
     assert payloads | schemas | asks == CARRIED
 
 

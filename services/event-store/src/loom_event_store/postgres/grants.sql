@@ -20,5 +20,6 @@ BEGIN
     EXECUTE format('GRANT INSERT, UPDATE, DELETE ON event_store.tallies TO %I', application);
     EXECUTE format('GRANT INSERT ON event_store.versions TO %I', application);
     EXECUTE format('GRANT UPDATE (attempts, dead_at), DELETE ON event_store.outbox TO %I', application);
+    EXECUTE format('GRANT SELECT, UPDATE (error), DELETE ON loom.outbox TO %I', application);
 END
 $$;

@@ -15,12 +15,14 @@ from loom.ids import ExecutionId
 from loom.kernel import calls as c
 from loom.kernel.explain.conversations.fold import Conversation
 from loom.kernel.explain.conversations.lines import Tree, list_lines
+from loom.kernel.explain.describe import EVENTS_READ, describe_ended
 from loom.kernel.explain.failed_items import FailedItem
 from loom.kernel.explain.labels import index_labels
 from loom.kernel.explain.missed_messages import has_left_its_inbox
 from loom.kernel.explain.text import LEFT_AT_END
 from loom.kernel.explain.timeline.layout import RowGroup, arrange, sort_by_task
 from loom.kernel.explain.timeline.rows import Row, index_rows
+from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.parks import Edge
 from loom.kernel.model.raw_json import encode
@@ -79,6 +81,7 @@ async def _show(args: Namespace, session: Session) -> Exit:
         items, problem = await list_first_items(store, head, tally, None if args.all else ITEMS_SHOWN)
         meta = await store.ask(c.ReadMeta(namespace=args.namespace, execution_id=args.execution))
         missed = _list_missed(store, head, why)
+        described = await _describe(store, head, ending, meta) if session.output.json else {}
         conversation = Conversation(is_whole=args.all)
         rows, now = ([], 0) if session.output.json else await read_rows(store, head, children, conversation.add)
         logs = []
@@ -99,7 +102,7 @@ async def _show(args: Namespace, session: Session) -> Exit:
     if rows:
         blocks.append(timeline_table(lines, min(head.created_at, rows[0].began_at), now))
     blocks.append(events_table(events, head.created_at, labels))
-    document = {"head": head, "meta": meta, "children": children, "events": events, "missed": missed}
+    document = {**described, "head": head, "meta": meta, "children": children, "events": events, "missed": missed}
     if items:
         blocks.append(items_table(items))
         document["failed_items"] = items
@@ -120,6 +123,17 @@ async def _show(args: Namespace, session: Session) -> Exit:
     if not all(item.is_certain for item in items):
         session.output.say(UNCERTAIN)
     return WaitResult(head=head, last_event=ending).exit
+
+
+async def _describe(store: EventStore, head: Head, ending: Event | None, meta: Meta) -> dict[str, object]:
+    """Return the members of `loom.describe`, with their values as they are stored."""
+    if head.ended and ending is not None:
+        # The store may no longer have an execution that is in the archive.
+        events = await read_slice(store, head, max(1, head.last_seq - EVENTS_READ + 1), head.last_seq)
+        found = describe_ended(head, ending, events, meta)
+    else:
+        found = await store.ask(c.DescribeExecution(namespace=head.namespace, execution_id=head.execution_id))
+    return {name: getattr(found, name) for name in ("state", "progress", "error", "attempt", "result")}
 
 
 async def _read_why(store: EventStore, head: Head) -> c.Why | None:
@@ -251,5 +265,7 @@ If the workers keep the log lines of steps, the command prints the last 20 lines
 completed are chosen first. --codec only decodes these lines.
 
 For a batch, the command lists the first 20 failed items with label, step and error, also those in the batch's parts.
+
+With --json, the output begins with the `state`, `progress`, `error`, `attempt` and `result` of `loom.describe`.
 """
 COMMAND = Command("show", _declare, _show, details=DETAILS)

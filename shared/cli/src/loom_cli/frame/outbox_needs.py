@@ -13,22 +13,24 @@ from loom.kernel import calls as c
 from loom.kernel.text.commands import Commands
 from loom.kernel.text.debts import format_number
 from loom.outbox.relay import explain_failure
+from loom.outbox.table import DECLARED, OWN
 from loom.variables import Variables
 
 OLD_S = 60  # a relay takes a row within a second, and another relay takes over within 30
 READ_S = 10.0
-WAITING, REJECTED = "outbox-waiting", "outbox-rejected"
+WAITING, REJECTED, UNDELIVERED = "outbox-waiting", "outbox-rejected", "outbox-undelivered"
 ADVICE = {
     WAITING: (
         "Nothing relays the outbox, and `loom run` doesn't. With Django, run `manage.py loomworker` instead. "
         "Otherwise run `loom outbox relay`."
     ),
+    UNDELIVERED: "No worker or event store of this release runs on this database. Start one.",
     REJECTED: "Remove the cause and deliver the rows again, or delete the rows.",
 }
 
 _NO_TABLE, _NO_RIGHT = "42P01", "42501"
 _COUNT = """
-SELECT namespace, error IS NOT NULL, count(*), (extract(epoch FROM min(created_at)) * 1000)::bigint FROM loom_outbox
+SELECT namespace, error IS NOT NULL, count(*), (extract(epoch FROM min(created_at)) * 1000)::bigint FROM {table}
  WHERE namespace = coalesce($1, namespace) AND (error IS NOT NULL OR created_at < now() - make_interval(secs => $2))
  GROUP BY 1, 2 ORDER BY 1, 2
 """
@@ -49,22 +51,36 @@ async def list_outbox_needs(url: str, namespace: Namespace | None, warn: Callabl
         warn(explain_missing(error, "a look into the outbox", extra="embedded"))
         return []
 
+    needs: list[c.Need] = []
     try:
         async with make_pool(named or url.strip(), pooler="transaction", size=1) as pool:
-            rows = await pool.fetch(_COUNT, namespace, OLD_S, timeout=READ_S)
+            for table in (OWN, DECLARED):
+                # Another program may have an outbox in Loom's database, or a Loom in the application's.
+                may_be_foreign = table == (OWN if named else DECLARED)
+                try:
+                    rows = await pool.fetch(_COUNT.format(table=table), namespace, OLD_S, timeout=READ_S)
+                except FAULTS as error:
+                    if not is_absent(error, may_be_foreign=may_be_foreign):
+                        raise
+                else:
+                    needs += (_describe(table, *row) for row in rows)
     except (*FAULTS, StoreUnavailable) as error:
-        state = getattr(error, "sqlstate", None)
-        is_of_others = state == _NO_RIGHT and not named  # another program may have an outbox in Loom's database
-        if state != _NO_TABLE and not is_of_others:
-            warn(f"the outbox can't be read, so its rows are missing here: {explain_failure(error)}")
-        return []
-    return [_describe(*row) for row in rows]
+        warn(f"the outbox can't be read, so its rows are missing here: {explain_failure(error)}")
+    return needs
 
 
-def _describe(namespace: Namespace, is_rejected: bool, count: int, since: Instant) -> c.Need:
+def is_absent(error: BaseException, *, may_be_foreign: bool) -> bool:
+    """Return whether the error of a read means that the database has no such table for this caller."""
+    state = getattr(error, "sqlstate", None)
+    return state == _NO_TABLE or (state == _NO_RIGHT and may_be_foreign)
+
+
+def _describe(table: str, namespace: Namespace, is_rejected: bool, count: int, since: Instant) -> c.Need:
     rows = format_number(count, "row")
     if is_rejected:
         code, text = REJECTED, f"Loom has rejected {rows} of the outbox"
+    elif table == OWN:
+        code, text = UNDELIVERED, f"the table {OWN} has {rows} whose jobs haven't been started"
     else:
         code, text = WAITING, f"the outbox has {rows} whose starts or messages haven't reached Loom"
     return c.Need(code=code, text=text, namespace=namespace, count=count, more=False, since=since, oldest=())
@@ -72,6 +88,8 @@ def _describe(namespace: Namespace, is_rejected: bool, count: int, since: Instan
 
 def format_remedy(need: c.Need, commands: Commands) -> str:
     """Return the command for a need of the outbox."""
+    if need.code == UNDELIVERED:
+        return commands.format_worker(None)
     if need.code == WAITING and commands.worker:
         return commands.format_worker(None)
     act = "relay" if need.code == WAITING else "list"

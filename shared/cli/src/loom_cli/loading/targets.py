@@ -10,6 +10,7 @@ import inspect
 import os
 import sys
 from argparse import ArgumentParser
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 from traceback import StackSummary, TracebackException, walk_tb
@@ -20,7 +21,7 @@ from loom.client.values import Codec
 from loom.client.workflow_ref import explain_method
 from loom.errors import Invalid
 from loom.worker.jobs import Job
-from loom.worker.registry import Workflow
+from loom.worker.registry import Workflow, record_definitions
 from loom.worker.steps import Step
 from loom_cli.frame.env_files import watch_variables
 from loom_cli.loading.modules import NoTarget, choose_sources, import_file, import_location
@@ -40,35 +41,49 @@ class Targets:
     def __init__(self, warn: Callable[[str], None]) -> None:
         self._warn = warn
         self.folders: list[Path] = []
+        self._defined: list[AnyWorkflow] = []  # during the imports of targets without a name
 
     def find_workflows(self, *targets: str, one: bool = False) -> tuple[AnyWorkflow, ...]:
         """Return the workflows of `hello`, `hello.py`, `shop.flows` or `shop`, or with `:name` the one of that name.
 
-        Workflows that a module imports are included. Two may have the same name and version, which a worker refuses.
+        This includes all that the import loads. Two may have the same name and version, which a worker refuses.
         `one`: the caller needs one workflow, so a package that has any in its `__init__.py` isn't searched. Raises
         NoTarget if a target has none, and whatever its modules raise.
         """
         return self.find_work(*targets, one=one, serves=lambda _: False, takes_named=False)[0]
 
     def find_work(
-        self, *targets: str, one: bool, serves: Callable[[str], bool], takes_named: bool
+        self,
+        *targets: str,
+        one: bool,
+        serves: Callable[[str], bool],
+        takes_named: bool,
+        takes_loaded: Callable[[AnyWorkflow], bool] = lambda _: True,
     ) -> tuple[tuple[AnyWorkflow, ...], tuple[AnyStep, ...]]:
         """Return the workflows as `find_workflows` does, and the steps whose queue the caller `serves`.
 
         `takes_named`: `:name` may also be a step's, whatever its queue. A target with such steps needs no workflow.
+        `takes_loaded` chooses among the workflows that an import has loaded, but that no target has by name.
         """
         locations = [split_target(target) for target in targets]
         with watch_variables(self._warn):
             _set_up_django()
-            imported = [self._import(location, name, one=one) for location, name in locations]
+            imported = []
+            for location, name in locations:
+                # A target with a name is the way to import jobs without running them.
+                with record_definitions([] if name or one else self._defined):
+                    imported.append(self._import(location, name, one=one))
         finder, workflows, steps = WorkflowFinder(), list[AnyWorkflow](), list[AnyStep]()
+        loaded = [each for each in self._defined if _is_users(each) and takes_loaded(each)]
         for modules, (location, name) in zip(imported, locations, strict=True):
             reached = _list_steps(modules)
             named = [each for each in reached if takes_named and name == each.name]
             own = named or [each for each in reached if each.queue is not None and serves(each.queue)]
-            is_optional = bool(named if name else own) and not one
+            is_optional = bool(named if name else own or loaded) and not one
             workflows += self._choose(finder, modules, location, name, is_optional=is_optional)
             steps += own
+        if not one and any(not name for _, name in locations):
+            workflows += self._choose_loaded(finder, loaded, {each.name for each in workflows})
         return tuple(dict.fromkeys(workflows)), tuple(dict.fromkeys(steps))
 
     def find_codec(self, target: str) -> Codec:
@@ -121,6 +136,27 @@ class Targets:
         chosen = finder.list_workflows(modules[0]) if hasattr(modules[0], "__path__") else []
         return [each for each in found if each in chosen or each.key not in {own.key for own in chosen}]
 
+    def _choose_loaded(self, finder: WorkflowFinder, loaded: list[AnyWorkflow], taken: set[str]) -> list[AnyWorkflow]:
+        """Return the workflows that the imports have defined, except those whose name a target's own has `taken`."""
+        by_key: dict[str, dict[str, AnyWorkflow]] = defaultdict(dict)  # and then by module, whose last one counts
+        for each in loaded:
+            if each.name not in taken:
+                by_key[each.key][each.function.__module__] = each
+        chosen = []
+        for key, by_module in by_key.items():
+            if len(by_module) > 1:
+                self._warn(f"{key} doesn't run, because {' and '.join(by_module)} define it: import one by its name")
+                continue
+            [(module, workflow)] = by_module.items()
+            try:
+                # The module has the workflow with the decorators above it, which must not be skipped.
+                of_module = finder.list_workflows(sys.modules[module]) if module in sys.modules else []
+            except NoTarget as error:
+                self._warn(f"{key} doesn't run, because {error}")
+                continue
+            chosen.append(next((each for each in of_module if each.key == key), workflow))
+        return chosen
+
     def _warn_of_methods(self, modules: list[ModuleType], found: list[AnyWorkflow]) -> None:
         """Warn of workflows in classes, whose executions would wait for a worker without any sign of the cause."""
         for module in modules:
@@ -130,6 +166,11 @@ class Targets:
                 method = member.__func__ if type(member) in (classmethod, staticmethod) else member
                 if _is_workflow(method) and method not in found:
                     self._warn(explain_method(method.function.__qualname__))
+
+
+def _is_users(workflow: AnyWorkflow) -> bool:
+    """Return whether a worker should run a workflow that it has only come across: it isn't Loom's, and no method."""
+    return workflow.function.__module__.partition(".")[0] != "loom" and workflow._why_lacks_context() is None
 
 
 def _set_up_django() -> None:

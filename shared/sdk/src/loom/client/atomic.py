@@ -8,8 +8,8 @@ from typing import Any
 from asgiref.sync import sync_to_async
 from django.db import DEFAULT_DB_ALIAS, connections, transaction
 
-from loom.client.deferred import check_start
-from loom.client.destinations import Destination, Offers
+from loom.client.destinations import Destination, Offers, starting
+from loom.client.held_starts import fix_id
 from loom.client.packed_start import PackedStart
 
 
@@ -20,11 +20,15 @@ def defer(destination: Destination, start: PackedStart) -> str | None:
         return None
     if Offers.project is not None and Offers.project.has_outbox(connection, destination):
         return Offers.project.start_in_outbox(connection, start)
+    return start_on_commit(connection, destination, start)
+
+
+def start_on_commit(connection: Any, destination: Destination, start: PackedStart) -> str:
+    """Make the start after the commit of this connection's `atomic`, and return its id."""
     # After the commit, a refusal would leave the rows without their job, and Django would drop the later callbacks.
-    call = check_start(start, destination.namespace)
-    key = start.chosen.get("key") or call.batch_id  # the id derives from it, and the caller needs that now
-    transaction.on_commit(partial(destination.start, start.options(key=key)), using=connection.alias)
-    return call.execution_id
+    id, keyed = fix_id(start, destination.namespace)
+    transaction.on_commit(partial(destination.call, starting(keyed)), using=connection.alias)
+    return id
 
 
 async def adefer(destination: Destination, start: PackedStart) -> str | None:

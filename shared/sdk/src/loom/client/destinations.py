@@ -5,17 +5,25 @@ from __future__ import annotations
 import asyncio
 import os
 import threading
-from collections.abc import Coroutine, Iterable, Iterator
+from collections.abc import Callable, Coroutine, Iterable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING, Any, Protocol
+from functools import partial
+from typing import TYPE_CHECKING, Any, Protocol, TypeVar, cast
 
 from loom.client.background import block_on, open_loop
 from loom.client.event_store import HttpEventStore
 from loom.client.executions import Client
+from loom.client.links import Linked
+from loom.kernel.calls import Call
 from loom.stores.event_store import EventStore, SharedStore
 
 if TYPE_CHECKING:
     from loom.client.packed_start import PackedStart
+
+T = TypeVar("T")
+
+Work = Callable[[Client], Coroutine[Any, Any, T]]
+"""A use of a destination's client. It must have a pickle, because a step's process sends it to the worker."""
 
 FORKED = (
     "enqueue can't use the worker's Loom in a process that was forked from the worker: "
@@ -33,16 +41,25 @@ class Destination(Protocol):
     def codec_name(self) -> str | None:
         """The class of the codec, or None without a codec."""
 
-    def start(self, start: PackedStart) -> str:
-        """Make the start, and return the execution's id."""
+    def call(self, work: Work[T]) -> T:
+        """Do the work with the client of this Loom, and return its result."""
 
-    async def astart(self, start: PackedStart) -> str: ...
+    async def acall(self, work: Work[T]) -> T: ...
+
+
+def starting(start: PackedStart) -> Work[str]:
+    """Return the work that makes a start, and returns the execution's id."""
+    return partial(_start, start=start)
+
+
+async def _start(client: Client, start: PackedStart) -> str:
+    return (await client.start(start)).id
 
 
 class Project(Protocol):
     """An application's framework, which has a Loom and an outbox of its own."""
 
-    def locate_destination(self) -> Destination | None:
+    def locate_destination(self) -> ClientDestination | None:
         """Return that of the project's client. None if `enqueue` must not use that client."""
 
     def has_outbox(self, connection: Any, destination: Destination) -> bool:
@@ -59,18 +76,19 @@ class ClientDestination:
     """
 
     def __init__(self, client: Client) -> None:
-        self._client = client
+        self.client = client
         self.namespace: str = client.namespace
         self.codec_name = None if client.codec is None else type(client.codec).__qualname__
 
-    def start(self, start: PackedStart) -> str:
-        return block_on(self._start(start))
+    def call(self, work: Work[T]) -> T:
+        return block_on(work(self.client))
 
-    async def astart(self, start: PackedStart) -> str:
-        return await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(self._start(start), open_loop()))
+    async def acall(self, work: Work[T]) -> T:
+        return await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(work(self.client), open_loop()))
 
-    async def _start(self, start: PackedStart) -> str:
-        return (await self._client.start(start)).id
+    async def ask(self, call: Call[T], /) -> T:
+        """Make a call of the store from any event loop."""
+        return await self.client.store.ask(call)
 
 
 class LoopDestination(ClientDestination):
@@ -86,22 +104,25 @@ class LoopDestination(ClientDestination):
         self.identity = (store.url if isinstance(store, HttpEventStore) else id(store), self.namespace, self.codec_name)
         """Equal for destinations among which `enqueue` needn't choose."""
 
-    def start(self, start: PackedStart) -> str:
+    def call(self, work: Work[T]) -> T:
         self._refuse_fork()
         if aside := self._open_aside():
             # The worker's own loop may be waiting for the caller.
-            return aside.start(start)
+            return aside.call(work)
         if asyncio._get_running_loop() is self._loop:
-            return _finish_at_once(self._start(start), start.name)
-        return asyncio.run_coroutine_threadsafe(self._start(start), self._loop).result()
+            return _finish_at_once(work(self.client))
+        return asyncio.run_coroutine_threadsafe(work(self.client), self._loop).result()
 
-    async def astart(self, start: PackedStart) -> str:
+    async def acall(self, work: Work[T]) -> T:
         self._refuse_fork()
         if asyncio.get_running_loop() is self._loop:
-            return await self._start(start)
+            return await work(self.client)
         if aside := self._open_aside():
-            return await aside.astart(start)
-        return await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(self._start(start), self._loop))
+            return await aside.acall(work)
+        return await asyncio.wrap_future(asyncio.run_coroutine_threadsafe(work(self.client), self._loop))
+
+    async def ask(self, call: Call[T], /) -> T:
+        return await self.acall(lambda client: client.store.ask(call))
 
     async def close(self) -> None:
         """Close the connections that sync calls have opened."""
@@ -110,7 +131,7 @@ class LoopDestination(ClientDestination):
 
     def _open_aside(self) -> ClientDestination | None:
         """Return the same Loom for calls off the worker's loop. None if the store only works on that loop."""
-        own = self._client
+        own = self.client
         with self._lock:
             if self._clone is None and isinstance(own.store, SharedStore):
                 self._clone = own.store.clone()
@@ -125,23 +146,23 @@ class LoopDestination(ClientDestination):
             raise RuntimeError(FORKED)
 
 
-def _finish_at_once(work: Coroutine[Any, Any, str], name: str) -> str:
+def _finish_at_once(work: Coroutine[Any, Any, T]) -> T:
     """Run a call on a store in memory, which waits for nothing. Raises RuntimeError if the call does wait."""
     try:
         work.send(None)
     except StopIteration as done:
-        return str(done.value)
+        return cast(T, done.value)
     work.close()
     raise RuntimeError(
-        f"enqueue can't wait on the event loop that its store needs, so {name} may not have started: "
-        f"write `await {name}.aenqueue(...)`"
+        "enqueue can't wait on the event loop that its store needs, so the job may not have started: "
+        "write `await job.aenqueue(...)`"
     )
 
 
 class Offers:
     """The destinations of this process, for calls outside steps."""
 
-    of_tests: list[Destination] = []  # noqa: RUF012 - there are no instances
+    of_tests: list[ClientDestination] = []  # noqa: RUF012 - there are no instances
     """The open Looms of the test kit, the newest last."""
     project: Project | None = None
     """That of `loom.django`, once something has imported that package."""
@@ -151,6 +172,15 @@ class Offers:
     """One for each namespace of each running worker."""
     of_attempt: Destination | None = None
     """In a step's process, that of the step. The threads that the step starts lack its context."""
+
+
+def _locate_test_loom() -> ClientDestination | None:
+    if Offers.of_tests:
+        return Offers.of_tests[-1]
+    return None if Offers.project is None else Offers.project.locate_destination()
+
+
+Linked._locate_test_loom = _locate_test_loom
 
 
 @contextmanager

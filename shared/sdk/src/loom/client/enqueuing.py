@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 import asyncio
+import copy
 import logging
 import os
 import sys
 from functools import cache
 from typing import Any, cast
 
-from loom.client.destinations import ClientDestination, Destination, Offers
+from loom.client.destinations import ClientDestination, Destination, Offers, starting
 from loom.client.executions import Client
+from loom.client.held_starts import hold_for_bulk, hold_for_transaction
 from loom.client.packed_start import PackedStart
 from loom.client.running_step import RUNNING_STEP
 from loom.client.running_test import is_in_test
 from loom.client.workflow_ref import WorkflowRef
 from loom.misuse import is_in_workflow
+from loom.outbox.enqueuing import aenqueue_in, enqueue_in
 
 logger = logging.getLogger("loom.client")
 
@@ -32,8 +35,10 @@ AMBIGUOUS = (
 def enqueue(workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> str:
     """Carry out `WorkflowRef.enqueue`."""
     _refuse_in_workflow(workflow.name)
-    destination = _choose_destination()
-    start = PackedStart(workflow, args, kwargs, has_codec=destination.codec_name is not None)
+    destination = choose_destination()
+    start = _pack(workflow, args, kwargs, destination)
+    if "connection" in workflow.chosen:
+        return enqueue_in(workflow.chosen["connection"], destination, start)
     if asyncio._get_running_loop() is not None:
         _warn_of_loop()
     if _has_django():
@@ -41,20 +46,39 @@ def enqueue(workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: dict
 
         if id := defer(destination, start):
             return id
-    return destination.start(start)
+    if id := hold_for_transaction(destination, start):
+        return id
+    if id := hold_for_bulk(destination, start):
+        return id
+    return destination.call(starting(start))
 
 
 async def aenqueue(workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> str:
     """Carry out `WorkflowRef.aenqueue`."""
     _refuse_in_workflow(workflow.name)
-    destination = _choose_destination()
-    start = PackedStart(workflow, args, kwargs, has_codec=destination.codec_name is not None)
+    destination = choose_destination()
+    start = _pack(workflow, args, kwargs, destination)
+    if "connection" in workflow.chosen:
+        return await aenqueue_in(workflow.chosen["connection"], destination, start)
     if _has_django():
         from loom.client.atomic import adefer
 
         if id := await adefer(destination, start):
             return id
-    return await destination.astart(start)
+    if id := hold_for_transaction(destination, start):
+        return id
+    return await destination.acall(starting(start))
+
+
+def _pack(
+    workflow: WorkflowRef[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any], destination: Destination
+) -> PackedStart:
+    if "connection" in workflow.chosen:
+        # The connection is no option of the start, and stays in this process.
+        workflow = copy.copy(workflow)
+        workflow.chosen = workflow.chosen.copy()
+        del workflow.chosen["connection"]
+    return PackedStart(workflow, args, kwargs, has_codec=destination.codec_name is not None)
 
 
 def _refuse_in_workflow(name: str) -> None:
@@ -66,8 +90,8 @@ def _refuse_in_workflow(name: str) -> None:
         )
 
 
-def _choose_destination() -> Destination:
-    """Raises RuntimeError in a test without a Loom, and among different workers."""
+def choose_destination() -> Destination:
+    """Return the Loom for a call from here. Raises RuntimeError in a test without one, and among different workers."""
     step = RUNNING_STEP.get()
     if step is not None and step._destination is not None:  # a step that plain code calls has no worker
         return cast(Destination, step._destination)
@@ -107,3 +131,7 @@ def _has_django() -> bool:
 @cache  # once in each process
 def _warn_of_loop() -> None:
     logger.warning("enqueue blocks the event loop until Loom responds: in async code, write `await job.aenqueue(...)`")
+
+
+WorkflowRef._enqueue = enqueue
+WorkflowRef._aenqueue = aenqueue

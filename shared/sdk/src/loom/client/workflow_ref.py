@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import copy
 import inspect
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Sequence
 from datetime import date, datetime
-from typing import Any, Generic, Literal, ParamSpec, Self, TypedDict, TypeVar, Unpack, overload
+from typing import Any, ClassVar, Generic, Literal, ParamSpec, Self, TypedDict, TypeVar, Unpack, overload
 
 from loom.client.tags import read_tags
 from loom.client.values.annotations import read_signature
@@ -41,6 +41,7 @@ class StartOptions(TypedDict, total=False):
     tags: Iterable[str]
     inherit_tags: bool
     label: str | None
+    connection: object
     on_parent_close: Close
     scope: Scope
     undo: Callable[..., Any] | None
@@ -54,6 +55,10 @@ class WorkflowRef(Generic[P, R]):
 
     follows_rollout = False
     _definition: Callable[..., Any] | None = None  # the workflow function, if this program has it
+
+    # `import loom` has `enqueuing.py` set these. That module needs the client, whose methods take a WorkflowRef.
+    _enqueue: ClassVar[Callable[[Any, tuple[Any, ...], dict[str, Any]], str]]
+    _aenqueue: ClassVar[Callable[[Any, tuple[Any, ...], dict[str, Any]], Awaitable[str]]]
     _queue: str | None = None  # that of @loom.job
 
     def __init__(self, name: str, version: str | None, result_type: Any = Any, *, is_exact: bool = False) -> None:
@@ -97,6 +102,11 @@ class WorkflowRef(Generic[P, R]):
         - `subject`: whose data the execution contains, for example a customer. Children inherit the subject. A
           `KeyedCodec` chooses the encryption key by the subject
 
+        Only for `enqueue`:
+
+        - `connection`: start the execution if, and only if, the transaction of this connection commits. Pass a session
+          or connection of SQLAlchemy, or a connection of psycopg, psycopg2, asyncpg or Django
+
         Only for children:
 
         - `on_parent_close`: whether to `cancel` (the default), `terminate` or `abandon` a child that still runs when
@@ -128,25 +138,24 @@ class WorkflowRef(Generic[P, R]):
         first of: the test kit, Django's client, the client of `loom.use_client`, a worker of this process, and
         `loom.Client()`. The options are those of `client.start`, but `queue=None` means the queue `default`.
 
-        Inside Django's `atomic`, the execution only starts if the transaction commits. No other transaction counts.
+        With the option `connection`, inside Django's `atomic`, and in a function with a `transaction`, the execution
+        only starts if the transaction commits. No other transaction counts.
 
         Raises the errors of `client.start`, and TypeError for a missing or unknown argument or in a workflow function.
         Raises RuntimeError in a test without a Loom, or if this process has workers on different Looms or namespaces.
         """
-        from loom.client.enqueuing import enqueue
-
-        return enqueue(self, args, kwargs)
+        return self._enqueue(args, kwargs)
 
     async def aenqueue(self, /, *args: P.args, **kwargs: P.kwargs) -> str:
         """Do as `enqueue` does, in async code: `id = await send_mail.options(delay=60).aenqueue("ada@example.com")`."""
-        from loom.client.enqueuing import aenqueue
-
-        return await aenqueue(self, args, kwargs)
+        return await self._aenqueue(args, kwargs)
 
     def read_options(self, *allowed: str) -> StartOptions:
         """Return the chosen options, and a job's own queue. Raises TypeError for an option that isn't allowed here."""
         if "undo" in self.chosen:
             raise TypeError(f"{self.name} can't be started here with an undo: use `await ctx.run_child(...)`")
+        if "connection" in self.chosen:
+            raise TypeError(f"{self.name} can't be started here with a connection: use `enqueue` or `aenqueue`")
         if "id" in self.chosen and "inherit_tags" in allowed:
             raise TypeError(
                 f"{self.name} can't be started here with id, because Loom chooses a child's id: give the child a key, "

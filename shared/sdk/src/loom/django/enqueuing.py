@@ -18,7 +18,7 @@ from loom.outbox.outbox import Outbox
 class DjangoProject:
     """The `Project` of `loom.client.destinations`. It offers nothing unless the app is installed."""
 
-    def locate_destination(self) -> Destination | None:
+    def locate_destination(self) -> ClientDestination | None:
         if not (apps.apps_ready and apps.is_installed("loom.django")):
             return None
         if not _is_testing() and is_in_test():

@@ -7,9 +7,9 @@ from collections.abc import Awaitable, Callable
 from importlib import import_module
 from typing import Any, Protocol
 
-from loom.outbox.table import Row
+from loom.outbox.table import DECLARED, Row
 
-_INSERT = """INSERT INTO loom_outbox (namespace, execution_id, kind, call, large_values, traceparent)
+_INSERT = """INSERT INTO {{table}} (namespace, execution_id, kind, call, large_values, traceparent)
 VALUES ({}, {}, {}, {}, {}, {})"""
 _NUMBERED = _INSERT.format(*(f"${number}" for number, _ in enumerate(Row._fields, 1)))
 _NAMED = _INSERT.format(*(f":{name}" for name in Row._fields))
@@ -28,8 +28,14 @@ Objection = Callable[[str], None]
 """Gets the remedy before an insert that would commit at once. If it raises, nothing is inserted."""
 
 
-def insert_row(connection: Any, row: Row, objection: Objection) -> Awaitable[object] | None:
+def insert_row(connection: Any, row: Row, objection: Objection, table: str = DECLARED) -> Awaitable[object] | None:
     """Insert the row, or return what to await for that. Raises TypeError if `connection` can't have a transaction."""
+    inserting = _BY_PACKAGE[check_connection(connection)](connection, row, objection, table)
+    return inserting if inspect.isawaitable(inserting) else None
+
+
+def check_connection(connection: Any) -> str:
+    """Return the driver of a connection or session. Raises TypeError if it is unknown, or can't have a transaction."""
     kind = connection.__class__  # the proxy of a pool may name the class behind it
     if any(base.__name__.endswith(("Pool", "Engine")) for base in kind.__mro__):
         raise TypeError(
@@ -37,11 +43,10 @@ def insert_row(connection: Any, row: Row, objection: Objection) -> Awaitable[obj
             "pass the connection or session that has the transaction"
         )
     if package := locate_package(connection):
-        inserting = _BY_PACKAGE[package](connection, row, objection)
-        return inserting if inspect.isawaitable(inserting) else None
+        return package
     raise TypeError(
         f"the outbox can't write through a {kind.__name__}: pass a connection of asyncpg, psycopg, psycopg2 or "
-        "Django, or a session or connection of SQLAlchemy, as the first argument"
+        "Django, or a session or connection of SQLAlchemy, as the first argument or as the option `connection`"
     )
 
 
@@ -51,20 +56,20 @@ def locate_package(given: object) -> str | None:
     return next((package for package in packages if package in _BY_PACKAGE), None)
 
 
-async def _through_asyncpg(connection: Any, row: Row, objection: Objection) -> None:
+async def _through_asyncpg(connection: Any, row: Row, objection: Objection, table: str) -> None:
     if not has_begun(connection):
         objection("make the call inside `async with connection.transaction()`, on the same connection")
-    await connection.execute(_NUMBERED, *row)
+    await connection.execute(_NUMBERED.format(table=table), *row)
 
 
-def _through_psycopg(connection: Any, row: Row, objection: Objection) -> object:
+def _through_psycopg(connection: Any, row: Row, objection: Objection, table: str) -> object:
     """Insert through a connection or its cursor."""
     if _commits_at_once(connection.connection):
         objection("make the call inside `connection.transaction()`, or turn autocommit off")
-    return connection.execute(_FORMATTED, row)
+    return connection.execute(_FORMATTED.format(table=table), row)
 
 
-def _through_psycopg2(given: Any, row: Row, objection: Objection) -> None:
+def _through_psycopg2(given: Any, row: Row, objection: Objection, table: str) -> None:
     """Insert through a connection, or through that of a cursor."""
     connection = getattr(given, "connection", given)
     if connection.async_:
@@ -74,25 +79,25 @@ def _through_psycopg2(given: Any, row: Row, objection: Objection) -> None:
             cursor.execute("SELECT")  # `with connection` only begins its transaction with the first statement
         if _commits_at_once(connection):
             objection("make the call inside `with connection`, or turn autocommit off")
-        cursor.execute(_FORMATTED, row)
+        cursor.execute(_FORMATTED.format(table=table), row)
 
 
-def _through_django(connection: Any, row: Row, objection: Objection) -> None:
+def _through_django(connection: Any, row: Row, objection: Objection, table: str) -> None:
     if connection.get_autocommit() and not has_begun(connection.connection):
         objection(
             f"this connection is django.db.connections[{connection.alias!r}], "
             "so pass that of the alias in your `transaction.atomic(using=...)`"
         )
     with connection.cursor() as cursor:
-        cursor.execute(_FORMATTED, row)
+        cursor.execute(_FORMATTED.format(table=table), row)
 
 
-def _through_sqlalchemy(given: Any, row: Row, objection: Objection) -> object:
+def _through_sqlalchemy(given: Any, row: Row, objection: Objection, table: str) -> object:
     """Insert through a session or a connection. Each begins a transaction by itself, except with AUTOCOMMIT."""
     session = given() if callable(given) else given  # a scoped session returns the current one
     if hasattr(session, "run_sync"):
-        return session.run_sync(_through_sqlalchemy, row, objection)
-    insert = import_module("sqlalchemy").text(_NAMED)
+        return session.run_sync(_through_sqlalchemy, row, objection, table)
+    insert = import_module("sqlalchemy").text(_NAMED.format(table=table))
     connection = session.connection(bind_arguments={"clause": insert}) if hasattr(session, "get_bind") else session
     pooled = connection.connection
     if _has_autocommit(pooled.dbapi_connection) and not has_begun(pooled.driver_connection):
@@ -115,7 +120,7 @@ def has_begun(connection: Any) -> bool:
     return hasattr(connection, "info") and connection.info.transaction_status != _IDLE
 
 
-_BY_PACKAGE: dict[str, Callable[[Any, Row, Objection], object]] = {
+_BY_PACKAGE: dict[str, Callable[[Any, Row, Objection, str], object]] = {
     "asyncpg": _through_asyncpg,
     "django": _through_django,
     "psycopg": _through_psycopg,

@@ -10,6 +10,7 @@ from typing import Any, ParamSpec, overload
 from loom.client.deferred import LargeValues, finish
 from loom.client.executions import Client
 from loom.client.outgoing import Outgoing
+from loom.client.packed_start import PackedStart
 from loom.client.values.converter import Converter
 from loom.client.values.storage import Values
 from loom.client.workflow_ref import WorkflowRef, as_ref
@@ -19,7 +20,7 @@ from loom.kernel.model.store_limits import Limits
 from loom.kernel.store.validation import check_wellformed
 from loom.outbox.drivers import AsyncConnection, insert_row
 from loom.outbox.relay import Pool, Relay
-from loom.outbox.table import Entry, declare_table
+from loom.outbox.table import Entry, Row, declare_table
 
 P = ParamSpec("P")
 
@@ -145,13 +146,9 @@ class Outbox:
     def _write(
         self, connection: object, build: Callable[[Outgoing], Coroutine[Any, Any, c.Start | c.Send]]
     ) -> Awaitable[str] | str:
-        namespace, codec, large = self._client.namespace, self._client.codec, LargeValues()
-        outgoing = Outgoing(namespace, Converter(has_codec=codec is not None), Values(large.keep, namespace, codec))
-        call = finish(build(outgoing))
-        check_wellformed(call, Limits())
-        if self._client.large_values is not None:
-            large.refuse_objects()
-        inserting = insert_row(connection, Entry(call, tuple(large.kept)).encode(), partial(self._object, call))
+        entry = _build_entry(self._client, build)
+        call = entry.call
+        inserting = insert_row(connection, entry.encode(), partial(self._object, call))
         return call.execution_id if inserting is None else _return_after(inserting, call.execution_id)
 
     def _object(self, call: c.Start | c.Send, remedy: str) -> None:
@@ -163,6 +160,23 @@ class Outbox:
         if self._strict:
             raise Invalid(problem)
         logger.warning("%s; Outbox(strict=True) refuses such calls", problem)
+
+
+async def encode_starts(client: Client, starts: list[PackedStart]) -> list[Row]:
+    """Return the rows for these starts, with the client's namespace and codec. This waits for nothing."""
+    builds = (partial(Outgoing.build_start, workflow=each, args=(), kwargs={}, is_for_outbox=True) for each in starts)
+    return [_build_entry(client, build).encode() for build in builds]
+
+
+def _build_entry(client: Client, build: Callable[[Outgoing], Coroutine[Any, Any, c.Start | c.Send]]) -> Entry:
+    namespace = client.namespace
+    large = LargeValues()
+    values = Values(large.keep, namespace, client.codec)
+    call = finish(build(Outgoing(namespace, Converter(has_codec=client.codec is not None), values)))
+    check_wellformed(call, Limits())
+    if client.large_values is not None:
+        large.refuse_objects()
+    return Entry(call, tuple(large.kept))
 
 
 async def _return_after(inserting: Awaitable[object], execution_id: str) -> str:

@@ -78,7 +78,7 @@ class Pool(Protocol):
     def acquire(self) -> AbstractAsyncContextManager[Any]: ...
 
 
-class _Waiting(NamedTuple):
+class Waiting(NamedTuple):
     """A row to deliver. `rejected_start`: the row in its transaction that has failed to start its execution."""
 
     id: int
@@ -87,12 +87,17 @@ class _Waiting(NamedTuple):
 
 
 @dataclass(slots=True)
-class _Round:
+class Round:
     """The fate of some rows, by their ids. `failure` has kept others from being delivered."""
 
     delivered: list[int] = field(default_factory=list)
     rejected: dict[int, str] = field(default_factory=dict)
     failure: Exception | None = None
+
+    def check_progress(self) -> None:
+        """Raise the failure if it has stopped all rows."""
+        if self.failure and not (self.delivered or self.rejected):
+            raise self.failure
 
 
 class Relay:
@@ -100,9 +105,8 @@ class Relay:
 
     def __init__(self, pool: Pool, store: EventStore, namespace: Namespace) -> None:
         self._pool = pool
-        self._store = store
+        self._delivery = Delivery(store)
         self._namespace = namespace
-        self._full: dict[str, float] = {}  # the loop's time at which to try again, by execution
 
     async def run(self) -> None:
         """Deliver rows until the task is cancelled."""
@@ -125,33 +129,43 @@ class Relay:
             done = await run_on(connection, self._run_round(connection), within_s)
         if done is None:
             return False
-        if done.failure and not (done.delivered or done.rejected):
-            raise done.failure
+        done.check_progress()
         return True
 
-    async def _run_round(self, connection: Any) -> _Round | None:
+    async def _run_round(self, connection: Any) -> Round | None:
         """Return None if there are no rows, or if another relay has them."""
         async with connection.transaction(isolation="read_committed"):
             if not await connection.fetchval(_TAKE_LOCK, self._namespace, connection.get_server_pid()):
                 return None
-            found = await connection.fetch(_READ_NEXT, self._namespace, self._list_full(), ROUND_ROWS, PAGE_BYTES)
+            full = self._delivery.list_full()
+            found = await connection.fetch(_READ_NEXT, self._namespace, full, ROUND_ROWS, PAGE_BYTES)
             if not found:
                 return None
-            done = await self._deliver(_Waiting(id, start, Row(*columns)) for id, start, *columns in found)
+            done = await self._delivery.deliver(Waiting(id, start, Row(*columns)) for id, start, *columns in found)
             await connection.execute(_DELETE, done.delivered)
             await connection.executemany(_REJECT, done.rejected.items())
             return done
 
-    def _list_full(self) -> list[str]:
+
+class Delivery:
+    """Makes the calls of rows, for the relay of an application's table and for that of Loom's own."""
+
+    def __init__(self, store: EventStore) -> None:
+        self._store = store
+        self._full: dict[str, float] = {}  # the loop's time at which to try again, by execution
+
+    def list_full(self) -> list[str]:
+        """Return the executions whose rows must wait, because their inbox is full."""
         now = asyncio.get_running_loop().time()
         self._full = {execution_id: until for execution_id, until in self._full.items() if until > now}
         return list(self._full)
 
-    async def _deliver(self, rows: Iterable[_Waiting]) -> _Round:
-        by_execution: dict[str, list[_Waiting]] = defaultdict(list)
+    async def deliver(self, rows: Iterable[Waiting]) -> Round:
+        """Make the calls of these rows, and return the fate of each."""
+        by_execution: dict[tuple[str, str], list[Waiting]] = defaultdict(list)
         for waiting in rows:
-            by_execution[waiting.row.execution_id].append(waiting)
-        done = _Round()
+            by_execution[waiting.row.namespace, waiting.row.execution_id].append(waiting)
+        done = Round()
         try:
             async with asyncio.timeout(ROUND_S):
                 await asyncio.gather(*(self._deliver_in_order(each, done) for each in by_execution.values()))
@@ -159,7 +173,7 @@ class Relay:
             done.failure = TimeoutError(f"Loom didn't respond within {ROUND_S} seconds")
         return done
 
-    async def _deliver_in_order(self, rows: list[_Waiting], done: _Round) -> None:
+    async def _deliver_in_order(self, rows: list[Waiting], done: Round) -> None:
         """Deliver the rows of one execution, up to the first that fails. The others depend on its fate."""
         is_relaying.set(True)  # for this task only
         try:

@@ -17,6 +17,11 @@ from loom.wire.members import carried_in
 from loom.wire.scanner import scan
 from loom.wire.shapes import parse_request
 
+DECLARED = "loom_outbox"
+"""The table that an application creates, for `Outbox` and for a Loom that lives elsewhere."""
+OWN = "loom.outbox"
+"""The table with the same columns in Loom's own database, which its migrations create and its event store relays."""
+
 CREATE = """\
 CREATE TABLE IF NOT EXISTS loom_outbox (
     id           bigint GENERATED ALWAYS AS IDENTITY PRIMARY KEY,
@@ -50,7 +55,8 @@ def declare_table(metadata: Any) -> None:
         metadata,
         sql.Column("id", sql.BigInteger, sql.Identity(always=True), primary_key=True),
         *(sql.Column(name, sql.Text, nullable=name == "traceparent") for name in Row._fields),
-        sql.Column("created_at", sql.DateTime(timezone=True), nullable=False, server_default=sql.text("now()")),
+        # Tests often create all tables on SQLite, which spells this function differently.
+        sql.Column("created_at", sql.DateTime(timezone=True), nullable=False, server_default=sql.func.now()),
         sql.Column("error", sql.Text),
         sql.Index("loom_outbox_waiting", "namespace", "id", postgresql_where=sql.text("error IS NULL")),
         sql.Index("loom_outbox_rejected", "execution_id", "created_at", postgresql_where=sql.text("error IS NOT NULL")),

@@ -207,7 +207,7 @@ async def connect(source: Any, *, is_async: bool) -> AsyncIterator[Driver]:
     async with AsyncExitStack() as stack:
         try:
             connection = await _take(stack, source if _is_lender(source) else source(), is_async)
-            driver = _make_driver(connection)
+            driver = make_driver(connection)
             _check_kind(driver.is_async, is_async)
             if driver.has_begun:
                 raise refuse(f"the connection is inside a transaction, which Loom can't commit: pass {SOURCES}")
@@ -219,7 +219,8 @@ async def connect(source: Any, *, is_async: bool) -> AsyncIterator[Driver]:
     raise failure  # a context manager of the application has suppressed it
 
 
-def _make_driver(connection: Any) -> Driver:
+def make_driver(connection: Any) -> Driver:
+    """Return the driver for a connection or session of a known package."""
     if hasattr(connection, "get_bind"):
         return _Session(connection() if callable(connection) else connection)  # a scoped one returns the current one
     return _DRIVERS[locate_package(connection)](connection)

@@ -9,7 +9,8 @@ import logging
 import re
 import sys
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from typing import Any, Concatenate, Literal, ParamSpec, TypeVar, overload
 from uuid import UUID
 
@@ -34,6 +35,8 @@ _CONTEXT = re.compile(r"ctx|context|^_$")  # the usual names of its parameter
 
 logger = logging.getLogger("loom.worker.registry")
 
+_recorders: list[list[Workflow[..., Any]]] = []
+
 
 class Workflow(WorkflowRef[P, R]):
     """An async function with a name and a version, made by @loom.workflow.
@@ -46,6 +49,7 @@ class Workflow(WorkflowRef[P, R]):
 
     serves_step = False  # it makes the attempts at a routed step
     _is_job = False
+    _handler: Workflow[..., Any] | None = None  # of a job with `on_failure`; every worker of the job runs it, too
 
     def __init__(
         self,
@@ -86,6 +90,8 @@ class Workflow(WorkflowRef[P, R]):
         self.follows_rollout = follows_rollout
         self._own_code = OwnCode(function)
         self.key = str(WorkflowKey(name, version))  # by which workers claim executions
+        for defined in _recorders:
+            defined.append(self)
 
     @functools.cached_property
     def result_type(self) -> Any:
@@ -234,6 +240,16 @@ def workflow(
     return decorate if function is None else decorate(function)
 
 
+@contextmanager
+def record_definitions(defined: list[Workflow[..., Any]]) -> Iterator[None]:
+    """Append each workflow that is defined during the block to this list."""
+    _recorders.append(defined)
+    try:
+        yield
+    finally:
+        _recorders.pop()
+
+
 def register(workflows: Iterable[Workflow[..., Any]]) -> Mapping[str, Workflow[..., Any]]:
     """Return the workflows by `name@version`.
 
@@ -248,6 +264,8 @@ def register(workflows: Iterable[Workflow[..., Any]]) -> Mapping[str, Workflow[.
             raise TypeError(f"{entry!r} is not a workflow: decorate it with @loom.workflow")
         if by_key.setdefault(entry.key, entry) is not entry:
             raise ValueError(f"two workflows are called {entry.key}: change the name or version of one")
+        if entry._handler is not None:
+            by_key[entry._handler.key] = entry._handler
     if not by_key:
         raise ValueError("a worker needs at least one workflow")
     return by_key

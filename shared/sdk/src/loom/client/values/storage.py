@@ -40,7 +40,7 @@ JsonPath = tuple[str, ...]
 """The members that lead to a value in a payload."""
 
 _VALUES: dict[str, tuple[JsonPath, ...]] = {
-    EventKind.EXECUTION_STARTED: (("input",),),
+    EventKind.EXECUTION_STARTED: (("input",), ("handles", "failure", "details")),
     EventKind.EXECUTION_DEBOUNCED: (("input",),),
     EventKind.STEP_STARTED: (("arguments",), (INPUT,)),
     EventKind.STEP_COMPLETED: (("result",), ("arguments",), (ANSWER,)),

@@ -93,6 +93,11 @@ def undo_id(run: ExecutionRef) -> ExecutionId:
     return ExecutionId(f"{chain_id(run)[:PARENT_CHARS]}~undo{int(run.incarnation)}")
 
 
+def handler_id(run: ExecutionRef) -> ExecutionId:
+    """Return the id for the `on_failure` handler of a run, `<id>~failed<incarnation>`."""
+    return ExecutionId(f"{chain_id(run)[:PARENT_CHARS]}~failed{int(run.incarnation)}")
+
+
 def read_undo_id(run: ExecutionRef) -> Incarnation | None:
     """Return the run whose undos this chain runs, or None if the chain has no such id."""
     _, mark, number = chain_id(run).rpartition("~undo")

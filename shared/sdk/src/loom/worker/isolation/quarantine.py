@@ -10,6 +10,7 @@ from loom.kernel import calls as c
 from loom.worker.isolation.memory import SPARED, read_memory, read_own_resident
 from loom.worker.isolation.monitor import TrialMonitor
 from loom.worker.leases.renewals import LeaseRenewer
+from loom.worker.run.failure_hooks import report_if_blocked
 from loom.worker.run.runtime import WorkerRuntime
 
 TRIALS_MAX = 4  # processes at a time; with only one, a harmless execution with a long step would delay all others
@@ -74,6 +75,8 @@ class Quarantine:
             release = await self._run_trial(monitor)
             if release is not None:
                 await self._runtime.store.ask(release)
+                if release.failure is not None:
+                    await report_if_blocked(self._runtime.store, claimed.head)
         except Exception as error:  # must not end the worker
             logger.warning(
                 "could not run %s in a process of its own; another worker can claim it when the lease expires: %s",

@@ -11,9 +11,12 @@ from functools import partial
 from typing import Literal
 
 from loom.client.values.failures import RAISED_BY_USERS, describe_exception
-from loom.errors import StepFailed
+from loom.errors import LoomError, StepFailed
 from loom.hooks import FAILURE_HOOKS, Failure
+from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
+from loom.kernel.text.events import why_blocked
+from loom.stores.event_store import EventStore
 from loom.worker.attempts.attempts import RunningAttempt
 from loom.worker.commands.bugs import outline_error
 
@@ -65,6 +68,24 @@ class FailureHooks:
             call = asyncio.create_task(_call(hook, failure))
             self._calls.add(call)
             call.add_done_callback(self._calls.discard)
+
+
+async def report_if_blocked(store: EventStore, run: Head) -> None:
+    """Call the hooks if the store has blocked the run for the failure that its worker has just reported.
+
+    A job that kills its process gets no further worker, so nobody else would call them.
+    """
+    if not FAILURE_HOOKS:
+        return
+    try:
+        head = await store.ask(c.ReadHead(namespace=run.namespace, execution_id=run.execution_id))
+    except LoomError as error:
+        logger.warning("%s: could not find out whether to call the on_failure hooks: %s", run.execution_id, error)
+        return
+    if head.incarnation == run.incarnation and (reason := why_blocked(head.waits)):
+        hooks = FailureHooks(head)
+        hooks.report("blocked", RuntimeError(reason))
+        await hooks.finish()
 
 
 async def _call(hook: Callable[[Failure], object], failure: Failure) -> None:

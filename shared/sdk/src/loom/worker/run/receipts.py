@@ -134,6 +134,7 @@ class Receipts:
             idle_ms=min(ttl_ms, step.request.step.timeout_ms or ttl_ms),
             pack=partial(self._pack, step.request),
             values=self._log.values.for_subject(self._log.values.subject),
+            destination=self._runtime.destinations[own.namespace],
             copy_arguments=step.request.copy_arguments,
             is_metered=step.request.step.rate is not None or step.request.step.reserve is not None,
             is_in_doubt=logged.sure_for != own.token,

@@ -18,18 +18,24 @@ from collections.abc import AsyncIterator, Callable, Iterator, Sequence
 from contextlib import asynccontextmanager, contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from loom.client.deferred import finish
+from loom.client.destinations import Destination, Work
+from loom.client.held_starts import HeldStarts
 from loom.client.values.annotations import read_signature
 from loom.client.values.converter import Packed
 from loom.client.values.iterators import read_iterators
 from loom.client.values.storage import Values
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.text.times import show_duration
+from loom.outbox.outbox import encode_starts
 from loom.outbox.transactions import Driver, connect, locate_sqlstate, refuse
 from loom.worker.step_options.contention import Patience, is_contention
+from loom.worker.step_options.enqueues import KEY_SUFFIX, deliver_rows, encode_rows, holding_starts
 from loom.worker.this_step import locate_step
+
+T = TypeVar("T")
 
 # Postgres ends the session of a frozen worker, whose locks would delay its successor. A stricter setting stays.
 _LIMIT_IDLE = """
@@ -60,6 +66,10 @@ RETURNING {_LIMIT_IDLE}
 """
 _CLOSE = f"""{_INSERT.format("NULL", "NULL")} attempt = greatest(receipt.attempt, excluded.attempt)
 RETURNING result, types, {_LIMIT_IDLE}
+"""
+_READ_ENQUEUED = """
+SELECT result FROM loom_receipts
+ WHERE namespace = :namespace AND execution_id = :execution_id AND started_ms = :started_ms AND key = :key
 """
 
 _NO_TABLE = (
@@ -104,6 +114,7 @@ class Receipt:
     idle_ms: int
     pack: Callable[[Any], Packed]
     values: Values
+    destination: Destination  # of the jobs that the step enqueues
     copy_arguments: Callable[[], tuple[Any, Any]]
     is_metered: bool  # the step has a rate or a reservation
     is_in_doubt: bool
@@ -121,7 +132,11 @@ class Receipt:
         with _explain(_AT_BEGIN):
             async with driver.transaction():
                 row = await driver.fetch(_CLOSE, **self.row, count=count - 1, idle_ms=self.idle_ms)
-        assert row is not None
+                assert row is not None
+                enqueued = None if row[0] is None else await driver.fetch(_READ_ENQUEUED, **self._name_enqueued())
+        if enqueued is not None:
+            # The worker that has committed may have died before it sent them.
+            await self._use_client(driver, functools.partial(deliver_rows, rows=self._decode(enqueued[0])))
         if row[0] is not None:
             logger.info("%s: the step has committed before, so its receipt has the result", self.row["execution_id"])
             return Committed(Packed(self._decode(row[0]), row[1] and self._decode(row[1])))
@@ -138,16 +153,35 @@ class Receipt:
             identity = _name_settings(await driver.fetch(f"{_READ_IDENTITY}, {_LIMIT_IDLE}", idle_ms=self.idle_ms))
             with _explain(_AT_BEGIN):
                 await driver.fetch(_FORBID_COMMIT)
-            result = read_iterators(await _call_uncommitted(call))
-            await driver.flush()
+            with holding_starts() as held:
+                result = read_iterators(await _call_uncommitted(call))
+                await driver.flush()
             with _explain(_AT_END):
                 await driver.fetch(_ALLOW_COMMIT)
             packed = self.pack(result)
             async with _acting_as(driver, identity):
                 await self._write(driver, count, packed)
+                enqueued = await self._write_enqueued(driver, count, held) if held else None
             if await driver.order_commits():
                 _warn_of_other_connections(getattr(self.function, "__name__", "?"))
+        if enqueued is not None:
+            await self._use_client(driver, functools.partial(deliver_rows, rows=enqueued))
         return Committed(packed)
+
+    async def _write_enqueued(self, driver: Driver, count: int, held: HeldStarts) -> RawJson:
+        """Add the step's starts to its transaction, and return them as they are stored."""
+        rows = encode_rows(await self._use_client(driver, functools.partial(encode_starts, starts=held.list_starts())))
+        columns = {**self.row, **self._name_enqueued(), "result": self._encode(rows), "types": None}
+        await driver.fetch(_WRITE, **columns, count=count, idle_ms=self.idle_ms)
+        return rows
+
+    def _name_enqueued(self) -> dict[str, str | int]:
+        """Return the key's columns for the row with the step's starts."""
+        columns = {name: self.row[name] for name in ("namespace", "execution_id", "started_ms")}
+        return {**columns, "key": f"{self.row['key']}{KEY_SUFFIX}"}
+
+    async def _use_client(self, driver: Driver, work: Work[T]) -> T:
+        return await self.destination.acall(work) if driver.is_async else self.destination.call(work)
 
     async def _write(self, driver: Driver, count: int, packed: Packed) -> None:
         coded = {"result": self._encode(packed.json), "types": packed.types and self._encode(packed.types)}
@@ -197,7 +231,13 @@ def in_transaction(function: Callable[..., Any], source: object) -> Callable[...
             if permission is not None:
                 return await permission.receipt.close(driver, permission.number)
             async with driver.transaction():
-                return await _Call(function, args, kwargs).make(driver)
+                with holding_starts() as held:
+                    result = await _Call(function, args, kwargs).make(driver)
+        if is_async:
+            await held.asend()
+        else:
+            held.send()
+        return result
 
     def run_in_thread(*args: Any, **kwargs: Any) -> Any:
         return finish(run(*args, **kwargs))

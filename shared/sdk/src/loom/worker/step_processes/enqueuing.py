@@ -1,4 +1,4 @@
-"""`enqueue` in a step's process. The worker makes the start, because only the worker has the store and the codec."""
+"""`enqueue` in a step's process. The worker makes each call, because only the worker has the store and the codec."""
 
 from __future__ import annotations
 
@@ -6,13 +6,12 @@ import asyncio
 import os
 import threading
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING
+from typing import TypeVar, cast
 
-from loom.client.destinations import FORKED, Destination, Offers
+from loom.client.destinations import FORKED, Destination, Offers, Work
 from loom.worker.step_processes.messages import Ask
 
-if TYPE_CHECKING:
-    from loom.client.packed_start import PackedStart
+T = TypeVar("T")
 
 OLD_THREAD = (
     "enqueue can't choose a namespace, because this thread is older than the attempt, and its process has run steps of "
@@ -42,13 +41,13 @@ class _WorkerDestination:
     pid: int
     refused: frozenset[threading.Thread] = frozenset()
 
-    def start(self, start: PackedStart) -> str:
+    def call(self, work: Work[T]) -> T:
         self._check_caller()
-        return str(self.ask("enqueue", start))
+        return cast(T, self.ask("call", work))
 
-    async def astart(self, start: PackedStart) -> str:
+    async def acall(self, work: Work[T]) -> T:
         self._check_caller()
-        return str(await asyncio.to_thread(self.ask, "enqueue", start))
+        return cast(T, await asyncio.to_thread(self.ask, "call", work))
 
     def _check_caller(self) -> None:
         if os.getpid() != self.pid:

@@ -40,8 +40,8 @@ def answer(view: ThisStep, topic: str, *values: Any) -> object:
     match topic:
         case "ending":
             return view.ending
-        case "enqueue":
-            return cast(Destination, view._destination).start(*values)
+        case "call":
+            return cast(Destination, view._destination).call(*values)
         case "begin_wait":
             cast(ResultWaits, view._result_waits).begin(view, *values, has_process=True)
         case "end_wait":

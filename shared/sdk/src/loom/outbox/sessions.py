@@ -1,0 +1,76 @@
+"""Starts that follow the commit of an SQLAlchemy session, in tests and on databases without an outbox."""
+
+from __future__ import annotations
+
+from importlib import import_module
+from typing import Any
+
+from loom.client.destinations import Destination, Offers
+from loom.client.held_starts import HeldStarts, fix_id
+from loom.client.packed_start import PackedStart
+
+NEEDS_SESSION = (
+    "enqueue can't see whether this connection commits, because its database isn't Postgres: pass a session of "
+    "SQLAlchemy that is bound to an engine"
+)
+
+_KEY = "loom.starts"  # in the session's `info`
+
+
+def is_session(given: object) -> bool:
+    """Return whether an object of SQLAlchemy is a session, and no connection."""
+    return hasattr(given, "get_bind")
+
+
+def start_after_commit(given: Any, destination: Destination, start: PackedStart) -> str:
+    """Make the start once the session has committed, and return its execution's id."""
+    session = getattr(given, "sync_session", given)
+    if isinstance(session.get_bind(), import_module("sqlalchemy").Connection) and not Offers.of_tests:
+        # The connection may still roll back after the session's commit. Tests do that on purpose, to clean up.
+        raise TypeError(NEEDS_SESSION)
+    id, keyed = fix_id(start, destination.namespace)
+    if _KEY not in session.info:
+        session.info[_KEY] = _WaitingStarts(session)
+    if not session.in_transaction():
+        # A rollback without a transaction reports nothing, so the next commit would start the job.
+        session.begin()
+    session.info[_KEY].add(session, destination, keyed)
+    return id
+
+
+class _WaitingStarts:
+    """The starts of one session, each with the savepoint or transaction whose fate it shares."""
+
+    def __init__(self, session: Any) -> None:
+        self._waiting: dict[Any, list[tuple[Destination, PackedStart]]] = {}
+        self._committed: Any = None
+        events = import_module("sqlalchemy.event")
+        events.listen(session, "after_commit", self._track_commit)
+        events.listen(session, "after_transaction_end", self._follow_end)
+
+    def add(self, session: Any, destination: Destination, start: PackedStart) -> None:
+        self._waiting.setdefault(_locate_innermost(session), []).append((destination, start))
+
+    def _track_commit(self, session: Any) -> None:
+        """SQLAlchemy also calls this for a savepoint. An error here would leave the session unusable."""
+        self._committed = _locate_innermost(session)
+
+    def _follow_end(self, session: Any, ended: Any) -> None:
+        starts = self._waiting.pop(ended, [])
+        if ended is not self._committed or not starts:
+            return
+        if ended.parent is not None:
+            # The transaction around a savepoint may still roll back.
+            self._waiting.setdefault(_locate_innermost(session), []).extend(starts)
+            return
+        held = HeldStarts()
+        for destination, start in starts:
+            held.add(destination, start)
+        if session.get_bind().dialect.is_async:
+            import_module("sqlalchemy.util").await_only(held.asend())
+        else:
+            held.send()
+
+
+def _locate_innermost(session: Any) -> Any:
+    return session.get_nested_transaction() or session.get_transaction()
