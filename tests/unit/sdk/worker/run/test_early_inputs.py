@@ -290,10 +290,11 @@ async def test_a_message_still_frees_the_loser_of_a_race(env):
 
 def test_no_message_is_early_beside_a_thread_that_has_timed_out():
     """After a refusal, the next owner wouldn't wait for that thread. Virtual time stands still while a thread runs."""
-    may_end = threading.Event()
+    has_begun, may_end = threading.Event(), threading.Event()
 
     @loom.step(timeout=0.01, retry=loom.Retry(1))
     def hang() -> None:
+        has_begun.set()
         may_end.wait()
 
     @loom.step
@@ -315,7 +316,11 @@ def test_no_message_is_early_beside_a_thread_that_has_timed_out():
             await execution.result()
         return desk.count_early()
 
-    assert asyncio.run(count_early()) == 0
+    while not has_begun.is_set():  # on a busy machine, the timeout may come before the thread gets its turn
+        may_end.clear()
+        early = asyncio.run(count_early())
+
+    assert early == 0
 
 
 # Refusals and crashes.
