@@ -180,7 +180,7 @@ MUTANTS = (
     (WorkflowInstance._complete_command, "self._block_for_unfit(result)", "pass", partial(UNFIT, way="step")),
     (WorkflowInstance._complete_command, " and self.step_end is not event", "", partial(UNFIT, way="queue")),
     (WorkflowInstance._deliver_outcome, "self._block_for_unfit(outcome)", "pass", partial(UNFIT, way="child")),
-    (StepEnds._report_lost_result, "not step.is_spent", "False", LOST),
+    (StepEnds._report_lost_result, "not step.needs_verdict", "False", LOST),
 )
 
 

@@ -251,7 +251,7 @@ MUTANTS = {
     ),
     "attempt after a misfit": (
         once.apply_verdict,
-        "step.is_spent or not step.has_transaction",
+        "step.needs_verdict or not step.has_transaction",
         "False",
         test_a_result_that_does_not_fit_asks_again_and_allows_no_attempt,
         {"waits_for": "a retry"},

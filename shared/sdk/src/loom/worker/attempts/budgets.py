@@ -18,7 +18,7 @@ from loom.kernel.model.budgets import Budget, write_amount
 from loom.kernel.store.budgets import Room
 from loom.kernel.text.budgets import format_budget, format_shortage
 from loom.worker.attempts.rates import Unanswered
-from loom.worker.commands.commands import Command
+from loom.worker.commands.commands import StepCommand
 from loom.worker.step_calls.spending import Spending, refuse
 
 Ask = Callable[[c.Reserve], Coroutine[Any, Any, c.Reserved]]
@@ -51,7 +51,7 @@ class Reservations:
     def __init__(self, own: Credential, budgets: tuple[Budget, ...], ask: Ask) -> None:
         self.budgets = budgets
         self.asking = asyncio.Lock()  # take it to change `budgets`
-        self.admitted: dict[Command, Demand] = {}  # steps whose wait is over, and that haven't asked again yet
+        self.admitted: dict[StepCommand, Demand] = {}  # steps whose wait is over, and that haven't asked again yet
         self._own = own
         self._ask = ask
         self._numbers = count()
@@ -60,7 +60,7 @@ class Reservations:
         """Return an empty reservation for a new attempt."""
         return Reservation(next(self._numbers), Spending(frozenset(budget.unit for budget in self.budgets)))
 
-    async def take(self, reservation: Reservation, step: Command, amounts: dict[str, Decimal]) -> None:
+    async def take(self, reservation: Reservation, step: StepCommand, amounts: dict[str, Decimal]) -> None:
         """Reserve these amounts by unit. Raises NoRoom, Unanswered, and BudgetMisuse if they could never fit."""
         reservation.spending.reserved = amounts
         try:
@@ -101,7 +101,7 @@ class Reservations:
             reservation.request.add_done_callback(lambda task: task.cancelled() or task.exception())  # or it is logged
             return (await asyncio.shield(reservation.request)).short
 
-    def _explain(self, state: c.BudgetState, step: Command, amount: Fraction) -> NoRoom:
+    def _explain(self, state: c.BudgetState, step: StepCommand, amount: Fraction) -> NoRoom:
         """Return the NoRoom error for this budget.
 
         Raises BudgetMisuse if the amount could never fit, unless the step is a cleanup. A budget of 0, or a budget that

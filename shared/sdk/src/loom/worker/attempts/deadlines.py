@@ -5,26 +5,29 @@ from __future__ import annotations
 import heapq
 import itertools
 from collections.abc import Iterator
+from typing import Generic, TypeVar
 
 from loom.ids import Instant
 from loom.worker.commands.commands import Command
 
+C = TypeVar("C", bound=Command)
 
-class Deadlines:
+
+class Deadlines(Generic[C]):
     """Commands in the order of their due times. Cancelled commands are skipped."""
 
     def __init__(self) -> None:
         self.is_used = False
-        self._heap: list[tuple[Instant, int, Command]] = []
+        self._heap: list[tuple[Instant, int, C]] = []
         self._added = itertools.count()  # breaks ties: the command that was added first comes first
 
     def __bool__(self) -> bool:
         return bool(self._heap) and self.due_at is not None
 
-    def __iter__(self) -> Iterator[Command]:
+    def __iter__(self) -> Iterator[C]:
         return (command for _, _, command in self._heap if command.open)
 
-    def add(self, at: Instant, command: Command) -> None:
+    def add(self, at: Instant, command: C) -> None:
         """Add a command that is due at `at`."""
         self.is_used = True
         heapq.heappush(self._heap, (at, next(self._added), command))
@@ -36,7 +39,7 @@ class Deadlines:
             heapq.heappop(self._heap)
         return self._heap[0][0] if self._heap else None
 
-    def take_due(self, now: Instant) -> Command | None:
+    def take_due(self, now: Instant) -> C | None:
         """Remove and return the command that is due first, or None if none is due yet."""
         while self._heap and self._heap[0][0] <= now:
             command = heapq.heappop(self._heap)[-1]

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from itertools import takewhile
 
 from loom.kernel.model.command_ids import name_in
-from loom.worker.commands.commands import AwaitMessage, Command, Commands, RunStep, Sleep
+from loom.worker.commands.commands import AwaitMessage, Command, Commands, RunStep, Sleep, StepCommand
 from loom.worker.mistakes.findings import UNCHECKED
 from loom.worker.mistakes.own_code import walk_callers
 
@@ -70,5 +70,5 @@ class Rounds:
             return
         newest = next(each for each in reversed(self._commands.by_id.values()) if each.branch == branch)
         # A wait may also end on the side, like one for a stop message, while the task is in a step.
-        if not (isinstance(newest.request, RunStep) and newest.open):
+        if not (isinstance(newest, StepCommand) and newest.open):
             self._waits[branch] += 1

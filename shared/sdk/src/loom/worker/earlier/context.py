@@ -15,7 +15,7 @@ from loom.ids import Instant
 from loom.kernel.model.replay_flags import ReplayRules
 from loom.misuse import misuse
 from loom.worker.commands.captures import Captures
-from loom.worker.commands.commands import BeginChild, ChildRequest, Command
+from loom.worker.commands.commands import BeginChild, ChildRequest, StepCommand
 from loom.worker.commands.loop_variables import find_loop_variables
 from loom.worker.commands.names import ID_CHARS_MAX
 from loom.worker.commands.patches import TOLERANT, Patches
@@ -88,10 +88,10 @@ class EarlierState(WorkflowState):
     def _make_captures(self) -> Captures:
         return super()._make_captures() if self._rules.is_safe_by_default else SharingCaptures()
 
-    def may_fail_for_data(self, step: Command) -> bool:
+    def may_fail_for_data(self, step: StepCommand) -> bool:
         return self._rules.is_safe_by_default and super().may_fail_for_data(step)
 
-    def may_ask_again(self, step: Command) -> bool:
+    def may_ask_again(self, step: StepCommand) -> bool:
         return self._rules.is_safe_by_default and super().may_ask_again(step)
 
     def make_child_key(self, key: str) -> str:

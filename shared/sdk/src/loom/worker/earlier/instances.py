@@ -11,7 +11,7 @@ from loom.kernel.model.events import Event, EventKind
 from loom.kernel.model.heads import Head
 from loom.kernel.model.replay_flags import ReplayRules, rules_of
 from loom.kernel.model.replay_rules import REPLAY
-from loom.worker.commands.commands import Command
+from loom.worker.commands.commands import Command, StepCommand
 from loom.worker.commands.debts import Debts
 from loom.worker.earlier.checks import LenientChecks
 from loom.worker.earlier.commands import EarlierCancels, EarlierCommands
@@ -133,12 +133,12 @@ class EarlierInstance(WorkflowInstance):
     def _track_debt(self, command: Command, event: Event, payload: p.StepStarted) -> None:
         if self.undos is None:
             super()._track_debt(command, event, payload)
-        elif command.has_undo:
+        elif isinstance(command, StepCommand) and command.has_undo:
             self.undos.track_start(command)
 
     def _end_command(self, event: Event, payload: p.StepCompleted | p.StepFailed) -> Command:
         step = super()._end_command(event, payload)
-        if self.undos is None or not step.has_undo or self.loop.is_detached:
+        if self.undos is None or not isinstance(step, StepCommand) or not step.has_undo or self.loop.is_detached:
             return step
         if event.kind == EventKind.STEP_FAILED or self._workflow.serves_step:  # the caller of a routed step undoes it
             self.undos.track_failure(step)

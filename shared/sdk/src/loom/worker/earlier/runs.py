@@ -9,7 +9,7 @@ from loom.kernel.model.heads import Head
 from loom.kernel.model.replay_flags import rules_of
 from loom.kernel.model.replay_rules import REPLAY
 from loom.worker.attempts.attempts import RunningAttempt
-from loom.worker.commands.commands import Command
+from loom.worker.commands.commands import StepCommand
 from loom.worker.earlier.instances import EarlierInstance
 from loom.worker.earlier.log import EarlierLog
 from loom.worker.earlier.steps import EarlierSteps, EarlierUnwinder
@@ -37,7 +37,7 @@ class EarlierExits(Exits):
 class EarlierPatience(Patience):
     """Gives an outage five attempts like any other error, so that a fallback follows within seconds."""
 
-    async def choose_ms(self, step: Command, since: Instant) -> int | None:
+    async def choose_ms(self, step: StepCommand, since: Instant) -> int | None:
         if rules_of(self._owned.head.replay_rules).is_safe_by_default:
             return await super().choose_ms(step, since)
         return None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from loom.errors import NonDeterminism, StepFailed
-from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.commands import StepCommand
 from loom.worker.earlier.instances import EarlierInstance
 from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.step_states import FATES, Cause, Fate, StepState
@@ -37,7 +37,7 @@ class EarlierSteps(Steps):
         if not self._rules.ends_in_order:
             self._fates = UNORDERED_FATES
 
-    def fate_of(self, step: Command, cause: Cause) -> Fate:
+    def fate_of(self, step: StepCommand, cause: Cause) -> Fate:
         if not self._rules.ends_in_order:
             return self._choose_unordered_fate(step, cause, is_cancelled=self._log.cancel_seq is not None)
         fate = super().fate_of(step, cause)
@@ -45,7 +45,7 @@ class EarlierSteps(Steps):
             return self._choose_unordered_fate(step, cause, is_cancelled=self._instance.was_cancelled)
         return fate
 
-    def _choose_unordered_fate(self, step: Command, cause: Cause, *, is_cancelled: bool) -> Fate:
+    def _choose_unordered_fate(self, step: StepCommand, cause: Cause, *, is_cancelled: bool) -> Fate:
         if is_cancelled and cause is not Cause.STOP:
             cause = Cause.CANCEL
         state = self.state_of(step)
@@ -58,13 +58,12 @@ class EarlierSteps(Steps):
         if self._rules.ends_in_order:
             await super().sort_out(cause)
 
-    def _must_ask_about_key(self, step: Command) -> bool:
+    def _must_ask_about_key(self, step: StepCommand) -> bool:
         return self._rules.is_safe_by_default and super()._must_ask_about_key(step)
 
     # Undos without debts.
 
-    async def begin(self, step: Command, *, has_yielded: bool = False) -> None:
-        assert isinstance(step.request, RunStep)
+    async def begin(self, step: StepCommand, *, has_yielded: bool = False) -> None:
         if self._undos is not None and step.request.step.once and self.state_of(step) is StepState.READY:
             # This log can't show that an attempt has begun, so a crash would repeat the step.
             raise StepFailed(step.request.step.name, "FeatureOff", NO_ONCE)
@@ -120,6 +119,6 @@ class EarlierUnwinder(Unwinder):
         return await self._steps.begin_undo(cause)
 
 
-def _is_always_awaited(step: Command) -> bool:
+def _is_always_awaited(step: StepCommand) -> bool:
     """Return whether even a run with `skips_unawaited` waits for the step."""
     return step.has_undo or step.is_undo or step.is_once or step.future.is_shielded

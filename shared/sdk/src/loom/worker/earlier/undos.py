@@ -12,7 +12,7 @@ from typing import Any
 from loom.kernel.model import payloads as p
 from loom.kernel.model.command_ids import FIRST_BRANCH
 from loom.misuse import misuse
-from loom.worker.commands.commands import Command, Commands, RunStep
+from loom.worker.commands.commands import Command, Commands, RunStep, StepCommand
 from loom.worker.commands.debts import EVENTS_OF_CHILD, EVENTS_PER_STEP, Debts
 from loom.worker.event_loop.tasks import WorkflowFuture
 
@@ -60,9 +60,8 @@ class UnloggedDebts(Debts):
         """True while an undo is open, or a step that is repeated for its result is open."""
         return self._current is not None and self._current.open
 
-    def track_start(self, step: Command) -> None:
+    def track_start(self, step: StepCommand) -> None:
         """Remember the STEP_STARTED of a step with an undo."""
-        assert isinstance(step.request, RunStep)
         self._unended[step] = False
         self._routed_events += EVENTS_OF_CHILD if step.request.step.undo and step.request.step.undo.queue else 0
         step.future.add_done_callback(lambda _: self._give_up(step))
@@ -71,12 +70,11 @@ class UnloggedDebts(Debts):
         """Remember that a step has ended without a result, so that there is nothing to undo."""
         self._unended.pop(step, None)
 
-    def track_result(self, step: Command, result: Any, key: str, *, is_kept: bool) -> None:
+    def track_result(self, step: StepCommand, result: Any, key: str, *, is_kept: bool) -> None:
         """Register the undo of a step, whether or not the function still awaits it. `key`: that of the step."""
         self._unended.pop(step, None)
         if is_kept and self._is_fork:
             return
-        assert isinstance(step.request, RunStep)
         self._due[step.id] = step.request.make_undo(step.id, result, self._commands.converter), f"{key}/undo"
 
     def count_needed_events(self) -> int:
@@ -117,7 +115,7 @@ class UnloggedDebts(Debts):
         if step not in self._due:
             return False
         undo, key = self._due.pop(step)
-        self._current = Command(id, FIRST_BRANCH, undo, "", self._commands.loop.create_future(), key=key)
+        self._current = StepCommand(id, FIRST_BRANCH, undo, "", self._commands.loop.create_future(), key=key)
         self._current.is_cleanup = True
         self._commands.add(self._current)
         self.first = self.first or self._current
@@ -135,6 +133,6 @@ class UnloggedDebts(Debts):
 
         A backoff that is over still counts if nobody has begun the next attempt, as during an outage.
         """
-        if step in self._unended and not self._unended[step]:
+        if isinstance(step, StepCommand) and step in self._unended and not self._unended[step]:
             is_delayed = step.retry_at is not None and (self.is_idle or step.retry_at > self.now)
             self._unended[step] = not (is_delayed or step.demand) or step.lost_owners > 0

@@ -15,7 +15,7 @@ from pydantic import BaseModel
 
 from loom.kernel.model.command_ids import iterate_branches, name_in
 from loom.worker.commands.captures import list_assigned
-from loom.worker.commands.commands import AwaitMessage, BeginChild, Command, Commands, RunStep, SendMessage
+from loom.worker.commands.commands import AwaitMessage, BeginChild, Command, Commands, RunStep, SendMessage, StepCommand
 from loom.worker.event_loop.interest import is_loser
 from loom.worker.event_loop.tasks import WorkflowTask
 from loom.worker.mistakes.findings import Findings
@@ -33,7 +33,7 @@ class Background:
         self._findings = findings
         self._newest = next(reversed(commands.by_id), None)  # the last command that `check_new_work` has seen
         self._steps: dict[str, list[Command]] = {}  # by the branch of each task that awaits them, and its ancestors
-        steps = [each for each in commands.by_id.values() if each.open and isinstance(each.request, RunStep)]
+        steps = [each for each in commands.by_id.values() if each.open and isinstance(each, StepCommand)]
         by_future = {id(step.future): step for step in steps}
         pairs = [(step.branch, step) for step in steps]
         for task in self._loop.list_tasks():

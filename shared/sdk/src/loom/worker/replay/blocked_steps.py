@@ -11,7 +11,7 @@ from loom.kernel.model import payloads as p
 from loom.kernel.model.command_ids import branch_in
 from loom.kernel.text.tracebacks import UNLISTED, is_unlisted
 from loom.worker.commands.bugs import explain_error, outline_error
-from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.commands import StepCommand
 from loom.worker.commands.maps import Maps
 from loom.worker.event_loop.loop import WorkflowLoop
 
@@ -29,21 +29,20 @@ class BlockedSteps:
     """
 
     def __init__(self) -> None:
-        self._errors: dict[Command, StepFailed] = {}
+        self._errors: dict[StepCommand, StepFailed] = {}
         self._is_at_operator = False  # the last park waits for an operator
 
-    def __contains__(self, command: Command) -> bool:
+    def __contains__(self, command: StepCommand) -> bool:
         return command in self._errors
 
-    def __iter__(self) -> Iterator[tuple[Command, StepFailed]]:
+    def __iter__(self) -> Iterator[tuple[StepCommand, StepFailed]]:
         return ((command, error) for command, error in self._errors.items() if command.open)
 
     def __bool__(self) -> bool:
         return bool(self._errors) and any(True for _ in self)
 
-    def apply_retry(self, command: Command, payload: p.StepRetried) -> None:
+    def apply_retry(self, command: StepCommand, payload: p.StepRetried) -> None:
         """Remember a failed attempt at this step."""
-        assert isinstance(command.request, RunStep)
         self._errors.pop(command, None)
         if payload.get("blocks"):
             self._errors[command] = StepFailed(command.request.step.name, *read_failure(payload["failure"]))
@@ -58,15 +57,15 @@ class BlockedSteps:
         A step with `once` needs a verdict instead.
         """
         if self._is_at_operator or payload.get("by") == "operator":
-            self._errors = {step: error for step, error in self._errors.items() if step.is_spent}
+            self._errors = {step: error for step, error in self._errors.items() if step.needs_verdict}
 
     def release(self) -> None:
         """Give each step another attempt."""
         self._errors.clear()
 
-    def locate_unsettled(self) -> tuple[Command, StepFailed] | None:
+    def locate_unsettled(self) -> tuple[StepCommand, StepFailed] | None:
         """Return the first step that needs a verdict, with its error, or None."""
-        return next(((step, error) for step, error in self if step.is_spent), None)
+        return next(((step, error) for step, error in self if step.needs_verdict), None)
 
     def explain(self, loop: WorkflowLoop, maps: Maps) -> tuple[str, str]:
         """Return the reason for the block, and an outline without the error's message. There must be a step."""

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 
 from loom.ids import Instant
-from loom.worker.commands.commands import Command
+from loom.worker.commands.commands import Command, StepCommand
 
 LISTED_FROM = 4  # interruptions in a row
 DEPLOY_MS = 300_000  # a rolling deploy may pass a step from one old worker to the next, so this time counts once
@@ -32,7 +32,7 @@ class Interruptions:
         """True if a series has been long enough for a notice, which an earlier owner may have written."""
         self._by_step: dict[str, Series] = {}
 
-    def apply(self, counts: Mapping[str, int], commands: Iterable[Command], at: Instant) -> None:
+    def apply(self, counts: Mapping[str, int], commands: Iterable[StepCommand], at: Instant) -> None:
         """Apply the `counts` of a hand-back, by the id of each step."""
         for step in commands:
             if step.id not in counts:
@@ -44,7 +44,7 @@ class Interruptions:
             if count >= LISTED_FROM:
                 self.may_be_listed = True
 
-    def count_next(self, cancelled: Mapping[Command, bool], now: Instant) -> dict[str, int]:
+    def count_next(self, cancelled: Mapping[StepCommand, bool], now: Instant) -> dict[str, int]:
         """Return the counts that change. `cancelled` has each step, and whether its attempt has saved a checkpoint."""
         counts: dict[str, int] = {}
         for step in sorted(cancelled, key=lambda each: each.started_seq or 0):  # each stop must count the same steps
@@ -59,18 +59,18 @@ class Interruptions:
                 counts[step.id] = earlier.count + 1
         return dict(list(counts.items())[:STEPS_MAX])
 
-    def locate_listed(self, commands: Mapping[str, Command]) -> tuple[Command, Series] | None:
+    def locate_listed(self, commands: Mapping[str, Command]) -> tuple[StepCommand, Series] | None:
         """Return an open step that `loom needs` must list, with its series, or None."""
         for id in self._by_step:
             step = commands.get(id)
-            if step is None or not step.open:
+            if not isinstance(step, StepCommand) or not step.open:
                 continue
             series = self._locate(step)
             if series is not None and series.count >= LISTED_FROM:
                 return step, series
         return None
 
-    def _locate(self, step: Command) -> Series | None:
+    def _locate(self, step: StepCommand) -> Series | None:
         series = self._by_step.get(step.id)
         if series is None or series.count == 0 or series.attempts != step.attempts:
             return None

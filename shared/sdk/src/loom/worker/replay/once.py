@@ -12,19 +12,22 @@ from loom.ids import Instant
 from loom.kernel.model import payloads as p
 from loom.kernel.model.command_ids import is_named, name_in
 from loom.kernel.model.events import Event
-from loom.worker.commands.commands import Command
+from loom.worker.commands.commands import StepCommand
 from loom.worker.commands.debts import Debts
 
 UNANSWERED = "the workflow gave it up while it waited for a verdict"
 
 
-def keep_question(debts: Debts, step: Command, key: str) -> None:
+def keep_question(debts: Debts, step: StepCommand, key: str) -> None:
     """List a step that waits for its verdict if a cancel or a timeout ends that wait."""
     step.future.add_done_callback(lambda _: None if step.ended else debts.list_step(step, UNANSWERED, key))
 
 
 def apply_verdict(
-    commands: Mapping[str, Command], verdicts: dict[Command, p.Verdict], event: Event, payload: p.ExecutionResumed
+    commands: Mapping[str, StepCommand],
+    verdicts: dict[StepCommand, p.Verdict],
+    event: Event,
+    payload: p.ExecutionResumed,
 ) -> None:
     """Allow another attempt, or add the verdict to those that the run must record."""
     step = commands.get(payload["step"])
@@ -33,24 +36,24 @@ def apply_verdict(
         return _repeat_now(commands.values(), payload["step"], event.recorded_at)
     if step is None and payload["verdict"] == "repeat":
         return _trust_keys(commands.values(), payload["step"])
-    if step is None or not (step.is_spent or is_for_waiting_step):
+    if step is None or not (step.needs_verdict or is_for_waiting_step):
         return
     if payload["verdict"] == "repeat":
-        step.is_spent, step.key_used_at = False, None
+        step.needs_verdict, step.key_used_at = False, None
     else:
         # The effect has happened. So a result that doesn't fit must ask again, and no attempt may follow.
-        step.is_spent = step.is_spent or not step.has_transaction
+        step.needs_verdict = step.needs_verdict or not step.has_transaction
         verdicts[step] = payload
 
 
-def _trust_keys(commands: Iterable[Command], name: str) -> None:
+def _trust_keys(commands: Iterable[StepCommand], name: str) -> None:
     """Allow the next attempt at all steps with this name whose keys may have expired."""
     for step in commands:
         if step.key_used_at is not None and not step.is_once and name_in(step.id) == name:
-            step.is_spent, step.key_used_at = False, None
+            step.needs_verdict, step.key_used_at = False, None
 
 
-def _repeat_now(commands: Iterable[Command], step: str, now: Instant) -> None:
+def _repeat_now(commands: Iterable[StepCommand], step: str, now: Instant) -> None:
     """End the waits for retries of the step with this id, or of all steps with this name."""
     for command in commands:
         waits_for_retry = command.open and command.delayed_by is None and (command.retry_at or 0) > now

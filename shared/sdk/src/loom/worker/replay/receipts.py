@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from loom.ids import Instant, Token
 from loom.kernel.model import payloads as p
 from loom.kernel.model.events import Event
-from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.commands import StepCommand
 
 
 @dataclass(slots=True)
@@ -30,26 +30,25 @@ class OpenReceipts:
 
     def __init__(self) -> None:
         self.started_at = Instant(0)
-        self.steps: dict[Command, OpenReceipt] = {}
-        self.unwanted: dict[Command, None] = {}
+        self.steps: dict[StepCommand, OpenReceipt] = {}
+        self.unwanted: dict[StepCommand, None] = {}
 
-    def apply_start(self, step: Command, event: Event, payload: p.StepStarted) -> None:
+    def apply_start(self, step: StepCommand, event: Event, payload: p.StepStarted) -> None:
         """Remember a STEP_STARTED.
 
         If the payload has a `key`, an earlier run may have made attempts. An undo's receipt doesn't name the call,
         because a deploy may change undos.
         """
-        assert isinstance(step.request, RunStep)
         call = "" if step.is_undo else f" {step.request.step.name} {payload['digest']}"
         self.steps[step] = OpenReceipt(call, None if "key" in payload else event.fence)
         step.future.add_done_callback(lambda _: self._track_done(step))
 
-    def apply_retry(self, step: Command, event: Event, payload: p.StepRetried) -> None:
+    def apply_retry(self, step: StepCommand, event: Event, payload: p.StepRetried) -> None:
         """Remember a STEP_RETRIED."""
         if step in self.steps:
             self.steps[step].sure_for = None if "in_doubt" in payload else event.fence
 
-    def apply_end(self, step: Command) -> None:
+    def apply_end(self, step: StepCommand) -> None:
         """Remember a STEP_COMPLETED or a STEP_FAILED."""
         self.steps.pop(step, None)
         self.unwanted.pop(step, None)
@@ -73,6 +72,6 @@ class OpenReceipts:
         self.steps.clear()
         self.unwanted.clear()
 
-    def _track_done(self, step: Command) -> None:
+    def _track_done(self, step: StepCommand) -> None:
         if step in self.steps:
             self.unwanted[step] = None

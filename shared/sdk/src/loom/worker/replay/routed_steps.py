@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from loom.kernel.model.events import Event
 from loom.kernel.model.routed_steps import Route
-from loom.worker.commands.commands import AwaitChild, Command
+from loom.worker.commands.commands import AwaitChild, Command, StepCommand
 from loom.worker.event_loop.tasks import WorkflowFuture
 from loom.worker.replay.child_waits import ChildWaits
 
@@ -16,7 +16,7 @@ from loom.worker.replay.child_waits import ChildWaits
 class RoutedStep:
     """A step and its latest child. `wait`: the worker's own wait for the child, which the function can't cancel."""
 
-    command: Command
+    command: StepCommand
     route: Route
     child_id: str
     wait: Command
@@ -45,7 +45,7 @@ class RoutedSteps:
         self.counts: Counter[str] = Counter()  # of children, by step
         self._waits = waits
 
-    def apply_start(self, command: Command, route: Route, child_id: str) -> None:
+    def apply_start(self, command: StepCommand, route: Route, child_id: str) -> None:
         """Remember a CHILD_STARTED. The wait takes no number from the loop, or sets of futures would change order."""
         future = WorkflowFuture(command.future.number, loop=command.future.get_loop())
         wait = Command(route.key, command.branch, AwaitChild(route.key), "", future)

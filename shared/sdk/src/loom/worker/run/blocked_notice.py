@@ -9,7 +9,7 @@ from loom.errors import StepFailed
 from loom.kernel import calls as c
 from loom.kernel.store.blocked_steps import REF, STEPS_MAX, write_notice
 from loom.kernel.text.events import shorten
-from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.commands import StepCommand
 from loom.worker.event_log.notices import ask_for_notice
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.replay.blocked_steps import BlockedSteps
@@ -24,7 +24,7 @@ class BlockedNotice:
     def __init__(self, log: OwnedLog, steps: BlockedSteps) -> None:
         self._log = log
         self._steps = steps
-        self._written: list[tuple[Command, StepFailed]] = []
+        self._written: list[tuple[StepCommand, StepFailed]] = []
         self._next_at = 0.0
 
     async def write_if_due(self) -> float:
@@ -51,8 +51,7 @@ class BlockedNotice:
         self._next_at = asyncio.get_running_loop().time() + INTERVAL_S
 
 
-def _describe(command: Command, error: StepFailed) -> str:
-    assert isinstance(command.request, RunStep)
+def _describe(command: StepCommand, error: StepFailed) -> str:
     label = f"{command.request.step.label}: " if isinstance(command.request.step.label, str) else ""
     text = shorten(" ".join(f"{label}{error.type_name}: {error.message}".split()), ERROR_CHARS_MAX)
     return "".join(char if char.isprintable() else "?" for char in text)

@@ -7,7 +7,7 @@ from loom.kernel.explain.origins import format_origin, read_origin
 from loom.kernel.model.payloads import Failure, StepRetried
 from loom.kernel.store.failing_steps import REF, write_interrupted, write_notice
 from loom.kernel.text.tracebacks import rebuild_traceback
-from loom.worker.commands.commands import Command
+from loom.worker.commands.commands import StepCommand
 from loom.worker.event_log.notices import ask_for_notice
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.replay.instance import WorkflowInstance
@@ -19,7 +19,7 @@ class FailingNotice:
     def __init__(self, log: OwnedLog, instance: WorkflowInstance) -> None:
         self._log = log
         self._instance = instance
-        self._written: tuple[Command, int] | None = None
+        self._written: tuple[StepCommand, int] | None = None
 
     async def write(self) -> None:
         """Name the step that began to fail first, or else an interrupted one. Delete the notice if there is none."""
@@ -63,7 +63,7 @@ class FailingNotice:
         )
 
 
-def _restore_failure(step: Command, retry: StepRetried) -> Failure:
+def _restore_failure(step: StepCommand, retry: StepRetried) -> Failure:
     """Return the failure with its whole traceback, which alone names the errors in an ExceptionGroup."""
     repeat = retry.get("repeats")
     for original in step.tracebacks:

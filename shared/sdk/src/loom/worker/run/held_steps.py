@@ -12,7 +12,7 @@ from loom.kernel.model.parks import PAUSE, make_pause_wait
 from loom.kernel.store.digests import chain_id
 from loom.worker.attempts.backoffs import Backoffs
 from loom.worker.attempts.rates import Delayed, Unanswered
-from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.commands import StepCommand
 from loom.worker.event_log import event_factory
 from loom.worker.event_log.owned_log import Unreadable
 from loom.worker.run.pause_list import PausesUnknown
@@ -24,9 +24,8 @@ LOOK_MS = 1_000  # between the checks for the end of a pause, while the executio
 DROPPED = "the execution has ended while a pause held the step"
 
 
-async def locate_pause(owned: OwnedExecution, step: Command) -> c.Pause | None:
+async def locate_pause(owned: OwnedExecution, step: StepCommand) -> c.Pause | None:
     """Return a pause that forbids an attempt at this step now, or None. Raises PausesUnknown."""
-    assert isinstance(step.request, RunStep)
     head = owned.head
     pauses = (await owned.pauses.read(head)).items
     if not pauses:
@@ -44,7 +43,7 @@ async def locate_pause(owned: OwnedExecution, step: Command) -> c.Pause | None:
     return next((each for each in pauses if each.name in names[each.scope]), None)
 
 
-async def may_hold(owned: OwnedExecution, step: Command) -> bool:
+async def may_hold(owned: OwnedExecution, step: StepCommand) -> bool:
     """Return whether the step can't begin at once, because of a pause or because the pauses are unknown."""
     try:
         return await locate_pause(owned, step) is not None
@@ -52,7 +51,7 @@ async def may_hold(owned: OwnedExecution, step: Command) -> bool:
         return True
 
 
-async def check_attempt(owned: OwnedExecution, step: Command) -> None:
+async def check_attempt(owned: OwnedExecution, step: StepCommand) -> None:
     """Raise Delayed if a pause has begun while an attempt has waited. Raises Unanswered for a refused read."""
     try:
         pause = await locate_pause(owned, step)
@@ -70,20 +69,20 @@ class HeldSteps:
     `by_pause` gets the held steps by the number of their pause. While it is empty, a run needn't call this object.
     """
 
-    def __init__(self, owned: OwnedExecution, by_pause: dict[int, dict[Command, None]]) -> None:
+    def __init__(self, owned: OwnedExecution, by_pause: dict[int, dict[StepCommand, None]]) -> None:
         self.due_at: Instant | None = None
         self._owned = owned
         self._by_pause = by_pause
         self._list = owned.pauses
 
-    def __contains__(self, step: Command) -> bool:
+    def __contains__(self, step: StepCommand) -> bool:
         return any(step in steps for steps in self._by_pause.values())
 
-    def list_open(self) -> list[Command]:
+    def list_open(self) -> list[StepCommand]:
         """Return the held steps that the workflow still needs."""
         return [step for steps in self._by_pause.values() for step in steps if step.open]
 
-    def list_stand_ins(self) -> list[Command]:
+    def list_stand_ins(self) -> list[StepCommand]:
         """Return for each pause a step whose wait represents all its steps, as one step does for a rate."""
         stand_ins = []
         for number, steps in self._by_pause.items():
@@ -91,7 +90,7 @@ class HeldSteps:
                 stand_ins.append(replace(step, delayed_by=make_pause_wait(number).id))
         return stand_ins
 
-    async def add_if_paused(self, step: Command, backoffs: Backoffs) -> bool:
+    async def add_if_paused(self, step: StepCommand, backoffs: Backoffs) -> bool:
         """Hold the step if a pause forbids its attempt, and return whether it has to wait.
 
         While the pauses are unknown, the step waits among the `backoffs`.
@@ -105,7 +104,7 @@ class HeldSteps:
             await self._add(step, pause)
         return pause is not None
 
-    async def _add(self, step: Command, pause: c.Pause) -> None:
+    async def _add(self, step: StepCommand, pause: c.Pause) -> None:
         """The delay in the log ends at once, so the next owner looks at the pauses anew."""
         log, now = self._owned.log, self._owned.now()
         if step.delayed_by != PAUSE:
@@ -118,7 +117,7 @@ class HeldSteps:
         self._by_pause.setdefault(pause.number, {})[step] = None
         self.due_at = self.due_at or Instant(now + LOOK_MS)
 
-    async def take_due(self) -> list[Command]:
+    async def take_due(self) -> list[StepCommand]:
         """Remove and return the steps whose pause has ended. Another pause may hold them again."""
         try:
             in_force = {each.number for each in (await self._list.read(self._owned.head)).items}
@@ -129,7 +128,7 @@ class HeldSteps:
         self.due_at = Instant(self._owned.now() + LOOK_MS) if self.list_stand_ins() else None
         return lifted
 
-    def list_as_dropped(self, steps: list[Command]) -> None:
+    def list_as_dropped(self, steps: list[StepCommand]) -> None:
         """List held steps that would have run before the execution's end. Otherwise the pause would lose their work."""
         instance = self._owned.instance
         if not instance.debts.is_logged:

@@ -7,7 +7,7 @@ checks never run in a workflow's task, which could catch the error, or in a repl
 from __future__ import annotations
 
 from loom.kernel.model.debts import RUNNING, DebtState
-from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.commands import Command, StepCommand
 from loom.worker.commands.debts import Debt
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.replay.unwindings import Unwinding
@@ -24,7 +24,7 @@ class BrokenInvariant(Exception):
         )
 
 
-def check_attempt(instance: WorkflowInstance, step: Command, *, has_unwritten: bool, is_running: bool) -> None:
+def check_attempt(instance: WorkflowInstance, step: StepCommand, *, has_unwritten: bool, is_running: bool) -> None:
     """Check a step whose function is about to run."""
     if step.started_seq is None:
         raise BrokenInvariant("a step's key is in the log before its effect", step)
@@ -34,10 +34,10 @@ def check_attempt(instance: WorkflowInstance, step: Command, *, has_unwritten: b
         raise BrokenInvariant("a step with a recorded end never runs again", step)
     if is_running:
         raise BrokenInvariant("a step has one attempt at a time", step)
-    if step.is_spent:
+    if step.needs_verdict:
         raise BrokenInvariant("a step with `once` only begins again after a verdict", step)
     debts = instance.debts
-    if not (debts.is_logged and isinstance(step.request, RunStep)):
+    if not debts.is_logged:
         return
     if (undone := step.request.undoes) is not None:
         if debts.by_step[undone].state is not DebtState.OWED:
@@ -60,7 +60,7 @@ def check_repeat(instance: WorkflowInstance, debt: Debt) -> None:
         raise BrokenInvariant("only a step in doubt is repeated", debt.step)
     if instance.debts.is_final(debt):
         raise BrokenInvariant("a step is only repeated if its undo is due", debt.step)
-    if debt.step.is_once:
+    if isinstance(debt.step, StepCommand) and debt.step.is_once:
         raise BrokenInvariant("a step with `once` is never repeated unasked", debt.step)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from loom.ids import Instant, Token
 from loom.kernel.model.debts import CHANGES_MAX, KEY_LIFE_MS, DebtState, doubt_expired, has_expired
-from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.commands import StepCommand
 from loom.worker.commands.debts import Debts, may_expire
 from loom.worker.event_log import event_factory
 from loom.worker.run.owned_execution import OwnedExecution
@@ -18,31 +18,31 @@ class KeyExpired(Exception):
     """Another attempt might repeat the step's effect. Users see this name in the reason of the block."""
 
 
-def may_be_forgotten(step: Command, now: Instant) -> bool:
+def may_be_forgotten(step: StepCommand, now: Instant) -> bool:
     """Return whether the service may have forgotten the key of an earlier attempt, while the step was held up.
 
     A policy that retries for days is the user's choice. Only a further day without an attempt counts then.
     """
-    if step.key_used_at is None or step.is_repeat or not may_expire(step):
+    if step.key_used_at is None or step.repeats_for_undo or not may_expire(step):
         return False
     planned_at = step.retry_at or step.key_used_at
     return has_expired(planned_at if has_expired(step.key_used_at, planned_at) else step.key_used_at, now)
 
 
-async def ask_before_attempt(owned: OwnedExecution, step: Command) -> None:
+async def ask_before_attempt(owned: OwnedExecution, step: StepCommand) -> None:
     """Block the step until an operator gives a verdict, as for a step with `once`."""
     blocked = event_factory.step_blocked(step, step.attempts, KeyExpired(FORGOTTEN), owned.now())
     await owned.log.record(event_factory.add_to_end(blocked, {"has_expired_key": True}))
 
 
-async def admit_attempt(owned: OwnedExecution, step: Command) -> bool:
+async def admit_attempt(owned: OwnedExecution, step: StepCommand) -> bool:
     """Return whether an attempt may begin. If it may double an earlier effect, first record that doubt."""
     debts, own, now = owned.instance.debts, owned.log.credential, owned.now()
-    if step.is_repeat and debts.is_too_old(debts.by_step[step.id], now):  # the workers were away
+    if step.repeats_for_undo and debts.is_too_old(debts.by_step[step.id], now):  # the workers were away
         await owned.log.record(event_factory.add_doubt(event_factory.step_cancelled(step, "its key is too old", now)))
         return False
     since = _locate_unanswered(debts, step, own.token, now)
-    if since is not None and has_expired(since, now) and isinstance(step.request, RunStep):
+    if since is not None and has_expired(since, now) and isinstance(step, StepCommand):
         name, key = step.request.step.name, step.make_key(own.execution_id, own.incarnation)
         doubts = [doubt_expired(name, key, period + 1) for period in range((now - since) // KEY_LIFE_MS)]
         if not any(
@@ -54,12 +54,12 @@ async def admit_attempt(owned: OwnedExecution, step: Command) -> bool:
     return True
 
 
-def _locate_unanswered(debts: Debts, step: Command, owner: Token, now: Instant) -> Instant | None:
+def _locate_unanswered(debts: Debts, step: StepCommand, owner: Token, now: Instant) -> Instant | None:
     """Return when the key of an undo, or of a step with an undo, was first used.
 
     Return None if no earlier attempt can have had an effect, or if the age of the key doesn't matter.
     """
-    if not isinstance(step.request, RunStep) or not may_expire(step):
+    if not may_expire(step):
         return None
     if undone := debts.by_step.get(step.request.undoes or ""):
         undone.undo_since = undone.undo_since or now

@@ -13,7 +13,7 @@ from loom.kernel.model import payloads as p
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.raw_json import RawJson
 from loom.worker.attempts.attempts import RunningAttempt
-from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.commands import StepCommand
 from loom.worker.event_log import event_factory
 from loom.worker.run.owned_execution import OwnedExecution
 
@@ -28,7 +28,7 @@ class FailedByOperator(Exception):
     """An operator has found that the step had no effect. Users see this name in the failure."""
 
 
-async def commit_beginning(owned: OwnedExecution, step: Command) -> None:
+async def commit_beginning(owned: OwnedExecution, step: StepCommand) -> None:
     """Commit that a step begins, if it has `once`, or has an undo and has recorded a wait."""
     changes = owned.instance.debts.take_beginning(step, owned.log.credential.token, owned.now())
     events = [event_factory.debts_changed(changes)] if changes else []
@@ -56,12 +56,11 @@ async def record_verdicts(owned: OwnedExecution) -> None:
             await owned.log.record(await _make_end(owned, step, verdict))
 
 
-async def _make_end(owned: OwnedExecution, step: Command, verdict: p.Verdict) -> NewEvent:
+async def _make_end(owned: OwnedExecution, step: StepCommand, verdict: p.Verdict) -> NewEvent:
     """Build the event for a verdict.
 
     A result that doesn't fit blocks the step again, because the workflow function must not react to a typo.
     """
-    assert isinstance(step.request, RunStep)
     if step.has_transaction:
         # The log of an older worker doesn't show the transaction to the store, which would have refused the result.
         refusal = OutcomeUnknown("a step with a transaction can't get a result: resume, so that the step runs")

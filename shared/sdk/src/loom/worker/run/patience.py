@@ -12,7 +12,7 @@ from loom.kernel.model.command_ids import FIRST_BRANCH, branch_in, is_command_id
 from loom.kernel.model.heads import Head
 from loom.kernel.model.parks import TimerWait, Wait
 from loom.worker.attempts.failures import PATIENCE_MS
-from loom.worker.commands.commands import Command
+from loom.worker.commands.commands import StepCommand
 from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.run.waits import Waits
 
@@ -27,7 +27,7 @@ class Patience:
         self._log = owned.log
         self._waits = waits
 
-    async def choose_ms(self, step: Command, since: Instant) -> int | None:
+    async def choose_ms(self, step: StepCommand, since: Instant) -> int | None:
         """Return for how long the step may wait out an outage that began at `since`, or None if it mustn't."""
         if step.is_undo:
             # No limit drops an undo, and it has no fallback.
@@ -35,7 +35,7 @@ class Patience:
         ends = await self._list_ends(step)
         return min([PATIENCE_MS, *((end - since) // 2 for end in ends)])
 
-    async def _list_ends(self, step: Command) -> list[int]:
+    async def _list_ends(self, step: StepCommand) -> list[int]:
         """Return the times at which a limit ends this execution's work, or the wait of one of its ancestors."""
         head, now = await self._log.read_head(), self._owned.now()
         own_waits = (wait for command in self._waits for wait in command.waits)

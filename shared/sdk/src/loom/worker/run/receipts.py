@@ -13,7 +13,7 @@ from loom.client.values.converter import Packed
 from loom.errors import Fatal, Shredded
 from loom.hooks import HOOKS
 from loom.kernel.model.backoff import full_jitter_ms
-from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.commands import RunStep, StepCommand
 from loom.worker.event_log.owned_log import OwnedLog
 from loom.worker.replay.receipts import OpenReceipts
 from loom.worker.run.runtime import WorkerRuntime
@@ -42,28 +42,27 @@ class Receipts:
         self._logged = logged
         self._runtime = runtime
         self._pack = pack
-        self._receipts: dict[Command, Receipt] = {}
+        self._receipts: dict[StepCommand, Receipt] = {}
 
-    def begin_attempt(self, step: Command) -> Permission:
+    def begin_attempt(self, step: StepCommand) -> Permission:
         """Return the permission for the step's next attempt."""
         receipt = self._find(step)
         return Permission(receipt, receipt.next_number())
 
-    def end_attempts(self, step: Command) -> bool:
+    def end_attempts(self, step: StepCommand) -> bool:
         """Keep the step's attempts from beginning to commit. Return whether its receipt is in doubt."""
         receipt = self._find(step)
         receipt.next_number()
         return receipt.is_in_doubt
 
-    def forget(self, step: Command) -> None:
+    def forget(self, step: StepCommand) -> None:
         """Free the receipt of a step that has ended."""
         self._receipts.pop(step, None)
 
-    async def close(self, step: Command) -> Committed | None:
+    async def close(self, step: StepCommand) -> Committed | None:
         """Return the step's result, or None if no attempt has committed or ever will. Raises InDoubt."""
         if not self.end_attempts(step):
             return None
-        assert isinstance(step.request, RunStep)
         loop, name = asyncio.get_running_loop(), step.request.step.name
         deadline = loop.time() + self._runtime.ttl_ms / 1000 + PATIENCE_S
         for failures in itertools.count():
@@ -84,7 +83,7 @@ class Receipts:
                 await asyncio.sleep(backoff_s)
         raise AssertionError
 
-    async def _try_to_close(self, step: Command, request: RunStep, within_s: float) -> Committed | None:
+    async def _try_to_close(self, step: StepCommand, request: RunStep, within_s: float) -> Committed | None:
         """Try once to close the receipt, in a new task and thread, because those of the attempts may hang."""
         receipt = self._find(step)
         variables = make_step_variables(request.variables)
@@ -98,7 +97,7 @@ class Receipts:
             raise TimeoutError("the database didn't respond in time")
         return closing.result()
 
-    async def _call_as_step(self, step: Command, request: RunStep) -> Committed | None:
+    async def _call_as_step(self, step: StepCommand, request: RunStep) -> Committed | None:
         """Call the step's wrapper to close the receipt. The hooks run, too, because they may choose the database."""
         own = self._log.credential
         key = step.make_key(own.execution_id, own.incarnation)
@@ -113,13 +112,12 @@ class Receipts:
             committed: Committed | None = await call_function(request.step.plain, (), {}, submit_alone, HOOKS)
             return committed
 
-    def _find(self, step: Command) -> Receipt:
+    def _find(self, step: StepCommand) -> Receipt:
         if step not in self._receipts:
             self._receipts[step] = self._make_receipt(step)
         return self._receipts[step]
 
-    def _make_receipt(self, step: Command) -> Receipt:
-        assert isinstance(step.request, RunStep)
+    def _make_receipt(self, step: StepCommand) -> Receipt:
         own, logged, ttl_ms = self._log.credential, self._logged.steps[step], self._runtime.ttl_ms
         key = step.make_key(own.execution_id, own.incarnation).removeprefix(own.execution_id)
         return Receipt(

@@ -14,7 +14,7 @@ from loom.client.values.converter import Packed
 from loom.ids import Credential, Incarnation, Token
 from loom.kernel.rules.sizes import size_of
 from loom.worker.attempts.attempts import RunningAttempt
-from loom.worker.commands.commands import Command
+from loom.worker.commands.commands import StepCommand
 from loom.worker.this_step import ThisStep
 
 BYTES_MAX = 64 << 20  # of all results in one worker
@@ -33,7 +33,7 @@ class Start(NamedTuple):
     token: Token | None
 
     @classmethod
-    def of(cls, step: Command, own: Credential) -> Start:
+    def of(cls, step: StepCommand, own: Credential) -> Start:
         return cls(step.id, step.make_key(own.execution_id, own.incarnation), step.digest, step.started_by)
 
 

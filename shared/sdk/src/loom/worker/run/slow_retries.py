@@ -8,7 +8,7 @@ from functools import partial
 
 from loom.ids import Instant
 from loom.kernel.store.rates import PLACE
-from loom.worker.commands.commands import Command, RunStep
+from loom.worker.commands.commands import StepCommand
 from loom.worker.run.owned_execution import OwnedExecution
 from loom.worker.step_calls.slow_retries import SLOW_MS, Ticket
 
@@ -18,12 +18,12 @@ PARK_MAX_MS = 60_000  # a longer park would delay the recovery
 PARK_SHARE = 0.01  # of the time since the first failure, or the parks of a long outage would fill the event log
 
 
-def must_yield(owned: OwnedExecution, step: Command) -> bool:
+def must_yield(owned: OwnedExecution, step: StepCommand) -> bool:
     """Return whether the next attempt at a step that has failed lets other work go first."""
     instance = owned.instance
     if step.failed_after_ms < SLOW_MS:
         return False
-    if step.is_repeat:
+    if step.repeats_for_undo:
         # A payment in doubt has only some minutes to get the result that its undo needs.
         return False
     if instance.done and step.is_undo and instance.debts.is_logged:
@@ -41,24 +41,23 @@ class YieldingSteps:
     def __init__(self, owned: OwnedExecution) -> None:
         self._owned = owned
         self._retries = owned.runtime.slow_retries
-        self._tickets: dict[Command, Ticket] = {}
-        self._admitted: deque[Command] = deque()
+        self._tickets: dict[StepCommand, Ticket] = {}
+        self._admitted: deque[StepCommand] = deque()
 
     def __bool__(self) -> bool:
         return any(step.open for step in self._tickets)
 
-    def __contains__(self, step: Command) -> bool:
+    def __contains__(self, step: StepCommand) -> bool:
         return step in self._tickets
 
-    def add(self, step: Command) -> None:
+    def add(self, step: StepCommand) -> None:
         """Enlist a step. The run wakes when the step is admitted."""
-        assert isinstance(step.request, RunStep)
         priority = self._owned.head.priority or 0
         on_admit = partial(self._track_admitted, step)
         name = self._owned.head.namespace, step.request.step.name
         self._tickets[step] = self._retries.add(name, priority, step.retry_at or 0, on_admit)
 
-    def _track_admitted(self, step: Command) -> None:
+    def _track_admitted(self, step: StepCommand) -> None:
         self._admitted.append(step)
         self._owned.log.wake.set()
 
@@ -71,12 +70,12 @@ class YieldingSteps:
     def has_admitted(self) -> bool:
         return bool(self._admitted)
 
-    def take_due(self) -> tuple[Command, Ticket]:
+    def take_due(self) -> tuple[StepCommand, Ticket]:
         """Remove and return the first admitted step, which may be cancelled by now. The caller closes the ticket."""
         step = self._admitted.popleft()
         return step, self._tickets.pop(step)
 
-    def take_all(self) -> list[Command]:
+    def take_all(self) -> list[StepCommand]:
         """Close all tickets, and return their steps."""
         steps = list(self._tickets)
         while self._tickets:
@@ -91,12 +90,12 @@ class YieldingSteps:
         # A park forgives lost owners, so a retry that kills its workers would never be quarantined.
         return self._owned.instance.count_lost_owners(self._owned.log.credential.token) > 0
 
-    def list_stand_ins(self) -> list[Command]:
+    def list_stand_ins(self) -> list[StepCommand]:
         """Return one step whose wait represents all these steps, as one step does for a rate."""
         first = next(step for step in self._tickets if step.open)
         return [replace(first, delayed_by=PLACE)]
 
-    def plan_park(self) -> Command:
+    def plan_park(self) -> StepCommand:
         """Return the stand-in, with the time at which the execution asks for a place again."""
         (step,) = self.list_stand_ins()
         now = self._owned.now()
