@@ -84,8 +84,8 @@ class Program:
 
     def _make_workflow(self, function: Callable[..., Any]) -> Any:
         if self._has("order hasty"):
-            return loom.workflow(strict=True, retry=loom.Retry())(function)
-        return loom.workflow(strict=True, **(OPTIONS["patient"] if self._has("order patient") else {}))(function)
+            return loom.workflow(retry=loom.Retry())(function)
+        return loom.workflow(**(OPTIONS["patient"] if self._has("order patient") else {}))(function)
 
     def _list_functions(self) -> list[Callable[..., Any]]:
         async def order(ctx: loom.Context, number: int, items: int, month: int) -> None:

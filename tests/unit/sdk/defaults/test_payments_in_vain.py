@@ -68,6 +68,33 @@ async def confirm_first(ctx):
         await pick()
 
 
+def make_block(function):
+    async def main(ctx):
+        async with ctx.saga():
+            await function(ctx)
+
+    return main
+
+
+async def sell_side_by_side(ctx):
+    async def sell(item):
+        async with ctx.saga():
+            await paid(item)
+            await pick(item)
+
+    await ctx.map(sell, ["a", "gone"], limit=1, on_error="collect")
+
+
+async def thank_beside_payments(ctx):
+    await asyncio.create_task(pay())
+    with suppress(loom.StepFailed):
+        await pick()
+
+
+async def pay():
+    await paid()
+
+
 PROGRAMS = {
     "an apology": (apologise, [0]),
     "the first item": (make_basket("gone", "b"), [0]),
@@ -77,6 +104,11 @@ PROGRAMS = {
     "an own refund": (refund_by_hand, []),
     "a fallback": (fall_back, []),
     "a block": (confirm_first, []),
+    "an apology in a block": (make_block(apologise), [0]),
+    "an own refund in a block": (make_block(refund_by_hand), []),
+    "a fallback in a block": (make_block(fall_back), []),
+    "inner blocks": (make_block(sell_side_by_side), []),
+    "another task in a block": (make_block(thank_beside_payments), []),
 }
 
 
@@ -98,6 +130,14 @@ async def test_only_a_payment_in_vain_is_listed_and_can_be_undone(day, name):
 
 
 @on_each_worker
+async def test_the_end_of_a_block_confirms_the_payments_of_an_earlier_execution(day):
+    day.env.memory.rows.replay_rules = 12
+    await day.run(make_block(apologise))
+
+    assert not await day.client.debts()
+
+
+@on_each_worker
 async def test_an_earlier_execution_only_names_the_payment(day):
     day.env.memory.rows.replay_rules = 12
     await day.run(apologise)
@@ -107,7 +147,9 @@ async def test_an_earlier_execution_only_names_the_payment(day):
 
 
 MUTANTS = {
-    "ignores an own refund": (KeptPayments._find_in_vain, "undo is not None and", "False and", "an own refund"),
+    "ignores an own refund": (KeptPayments._keep_unrefunded, "undo is not None and", "False and", "an own refund"),
+    "trusts a block": (KeptPayments.look_at_block, "last is None or", "True or", "an apology in a block"),
+    "lists other tasks": (KeptPayments.look_at_block, "== last.branch", "", "another task in a block"),
     "lists served rounds": (KeptPayments._find_in_vain, "self._judge_rounds(places)", "{}", "the last item"),
     "takes a payment for work": (KeptPayments._judge_rounds, "!= place", "!= 0", "a whole basket"),
     "never forgets a failure": (KeptPayments._judge_rounds, "failed.pop(branch, None)", "pass", "two items"),

@@ -2,6 +2,7 @@
 # ruff: noqa: D103, RUF006, ASYNC110 - names say what the functions do, and these programs leave tasks behind
 
 import asyncio
+from contextlib import suppress
 
 import pytest
 
@@ -93,6 +94,84 @@ async def test_without_strict_a_further_step_does_not_begin(day):
     await day.run(loom.workflow(strict=False)(make_notifier()))
 
     assert await day.read() == ("completed", "charge")
+
+
+@loom.workflow
+async def mailer(ctx, seconds=600, fails=False):
+    await ctx.sleep(seconds)
+    if fails:
+        raise loom.Fatal("no address")
+    await mail()
+
+
+def make_parent(then=None, child=mailer, is_busy=True):
+    async def main(ctx):
+        task = asyncio.create_task(ctx.run_child(child))
+        if is_busy:
+            await charge()
+        if then == "cancel":
+            task.cancel()
+
+    return main
+
+
+@on_each_worker
+@pytest.mark.parametrize("is_busy", [True, False])
+async def test_the_child_of_a_task_is_not_cancelled_in_silence(day, is_busy):
+    async def fixed(ctx):
+        task = asyncio.create_task(ctx.run_child(mailer))
+        if is_busy:
+            await charge()
+        await task
+
+    await day.run(make_parent(is_busy=is_busy), mailer)
+    assert "would cancel this task's child mailer: await the task" in await day.why()
+
+    await day.deploy(fixed, mailer)
+    await day.resume()
+
+    assert await day.read() == ("completed", *["charge"] * is_busy, "mail")
+
+
+async def fail_in_a_gather(ctx):
+    await charge()
+    with suppress(loom.ChildFailed):
+        await asyncio.gather(ctx.run_child(mailer), ctx.run_child(mailer, 1, True))
+
+
+async def race_children(ctx):
+    await charge()
+    await ctx.wait([asyncio.create_task(ctx.run_child(mailer))], timeout=1)
+
+
+@on_each_worker
+@pytest.mark.parametrize(
+    ("function", "mails"),
+    [
+        (make_parent("cancel"), []),
+        (make_parent(child=mailer.options(on_parent_close="abandon")), ["mail"]),
+        (fail_in_a_gather, []),
+        (race_children, []),
+    ],
+)
+async def test_a_child_that_is_given_up_or_abandoned_blocks_nothing(day, function, mails):
+    await day.run(function, mailer)
+
+    assert await day.read() == ("completed", "charge", *mails)
+
+
+@on_each_worker
+async def test_a_return_after_a_cancel_cancels_the_child_of_a_task(day):
+    async def main(ctx):
+        asyncio.create_task(ctx.run_child(mailer, DAY))
+        with suppress(asyncio.CancelledError):
+            await ctx.sleep(DAY)
+
+    await day.run(main, mailer)
+    await day.client.cancel("x")
+    await asyncio.sleep(2 * DAY)
+
+    assert await day.read() == ("completed",)
 
 
 async def report_progress(ctx):
@@ -256,10 +335,23 @@ async def test_a_closure_sees_a_flag_and_a_dict_change(day, function):
 
 
 nothing = test_tasks_that_wait_have_lost_or_are_cancelled_do_nothing
+given_up = test_a_child_that_is_given_up_or_abandoned_blocks_nothing
 listener = test_a_listener_blocks_continue_as_new_if_its_change_would_be_lost
 
 MUTANTS = {
     "waits for losers": (Background._is_wanted, "is_loser(task) or ", "", lambda: nothing(function=race)),
+    "blocks after a gather": (
+        Background._is_left_behind,
+        " or any(map(is_of_gather, list_callbacks(tasks[-1])))",
+        "",
+        lambda: given_up(function=fail_in_a_gather, mails=[]),
+    ),
+    "blocks for an abandoned child": (
+        Background.check_children,
+        'child.on_parent_close == "cancel" and ',
+        "",
+        lambda: given_up(function=make_parent(child=mailer.options(on_parent_close="abandon")), mails=["mail"]),
+    ),
     "keeps an early cancel": (
         WorkflowLoop._pass_on_cancel,
         "call.cancel()",

@@ -27,5 +27,8 @@ class _UnlistedPayments(KeptPayments):
     def name_failed_call(self, step: Command) -> str | None:
         return self._failed_calls.get(step.id)
 
+    def look_at_block(self, commands: list[Command]) -> None:
+        pass
+
     def _find_in_vain(self, payments: list[Command], items: Items | None, places: Mapping[str, Hashable]) -> None:
         self._failed_calls = {step.id: failure.name for step, failure in self._match_own_failures(payments, items)}

@@ -93,6 +93,11 @@ def list_callbacks(future: asyncio.Future[Any]) -> list[object]:
     return [callback for callback, _ in getattr(future, "_callbacks", None) or ()]
 
 
+def is_of_gather(callback: object) -> bool:
+    """Return whether `asyncio.gather` has added this callback."""
+    return getattr(callback, "__qualname__", "").startswith("gather.")
+
+
 def is_of_as_completed(callback: object) -> bool:
     """Return whether `asyncio.as_completed` has added this callback."""
     return getattr(callback, "__qualname__", "").startswith(_OF_AS_COMPLETED)

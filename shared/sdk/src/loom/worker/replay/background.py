@@ -1,6 +1,7 @@
 """The tasks that are in the middle of a step when the workflow function returns or continues as new.
 
 Such a step finishes, because a cancel would drop a mail in silence. Further work could go on for ever, so it blocks.
+So does a child, which may take weeks.
 """
 
 from __future__ import annotations
@@ -13,10 +14,20 @@ from typing import Any, cast
 
 from pydantic import BaseModel
 
-from loom.kernel.model.command_ids import iterate_branches, name_in
+from loom.kernel.model.command_ids import FIRST_BRANCH, iterate_branches, name_in
 from loom.worker.commands.captures import list_assigned
-from loom.worker.commands.commands import AwaitMessage, BeginChild, Command, Commands, RunStep, SendMessage, StepCommand
-from loom.worker.event_loop.interest import is_loser
+from loom.worker.commands.commands import (
+    AwaitChild,
+    AwaitGroup,
+    AwaitMessage,
+    BeginChild,
+    Command,
+    Commands,
+    RunStep,
+    SendMessage,
+    StepCommand,
+)
+from loom.worker.event_loop.interest import is_loser, is_of_gather, list_callbacks
 from loom.worker.event_loop.tasks import WorkflowTask
 from loom.worker.mistakes.findings import Findings
 from loom.worker.mistakes.own_code import walk_awaits
@@ -71,6 +82,25 @@ class Background:
                     text = f"this task is still handling a message, so the next run would lack its changes: {_FIX}"
                     self._findings.add_hazard(text, self._loop.locate_branch(task.branch))
 
+    def check_children(self) -> None:
+        """Report each task that waits for its own child, which the return of the function would cancel."""
+        commands = self._commands.by_id.values()
+        awaited = {(each.branch, key) for each in commands if each.open for key in _list_children(each)}
+        for command in commands:
+            child = command.request
+            if not isinstance(child, BeginChild) or (command.branch, child.key) not in awaited:
+                continue
+            if child.on_parent_close == "cancel" and self._is_left_behind(command.branch):
+                text = f"the workflow has returned, which would cancel this task's child {child.workflow}: {_FIX}"
+                self._findings.add_hazard(text, self._loop.locate_branch(command.branch))
+
+    def _is_left_behind(self, branch: str) -> bool:
+        """Return whether the function has never waited for this task. A failed `gather` has given up its others."""
+        tasks = [task for task in self._iterate_tasks(branch) if task.branch != FIRST_BRANCH]
+        if not tasks or any(map(is_of_gather, list_callbacks(tasks[-1]))):
+            return False
+        return self._is_wanted(branch)
+
     def _is_wanted(self, branch: str) -> bool:
         """Return whether the function has simply left this task running. `Leftovers` has the rules for the others."""
         tasks = self._iterate_tasks(branch)
@@ -78,6 +108,16 @@ class Background:
 
     def _iterate_tasks(self, branch: str) -> Iterator[WorkflowTask]:
         return filter(None, map(self._loop.locate_task, iterate_branches(branch)))
+
+
+def _list_children(command: Command) -> tuple[str, ...]:
+    """Return the keys of the children that a command starts or awaits."""
+    match command.request:
+        case BeginChild(key=key) | AwaitChild(key=key):
+            return (key,)
+        case AwaitGroup(keys=keys):
+            return keys
+    return ()
 
 
 def _may_change_state(frame: FrameType) -> bool:

@@ -58,6 +58,8 @@ class Checks:
             self._background = Background(self._commands, self._findings)
             if is_continuing:
                 self._background.check_listeners()
+            else:
+                self._background.check_children()
         self._background.check_new_work()
         self._loop.run_until_idle()
         return self._background.is_busy
