@@ -65,6 +65,15 @@ async def test_an_approved_tool_on_another_queue_inherits_no_retries(env):
 
 
 @virtually
+async def test_a_tool_on_another_queue_waits_out_an_outage_if_it_has_read_its_key(env):
+    """The queue's worker sees that for itself."""
+    env.work(far := loom.step(queue="bank", timeout=5)(refund.plain))
+    await start_agent(env, _make_run(far), "keyed")
+
+    assert (await until_end(env), len(PAID)) == ({"failed": "TimeoutError"}, 12)
+
+
+@virtually
 async def test_a_misspelt_name_gets_a_warning(env, caplog):
     """Otherwise the user would rely on `once`."""
     await start_agent(env, _make_run(tool_options={"refnud": {"once": True}}))
