@@ -66,7 +66,7 @@ components:
     settings: {LOOM_LIMITS_EVENT_BYTES: 2097152}
   retention:
     autoscaling: {enabled: false}
-    settings: {LOOM_KEEP_COMPLETED: 86400000, LOOM_KEEP_FAILED: 2592000000}
+    settings: {LOOM_KEEP_COMPLETED: 1d, LOOM_KEEP_FAILED: 30d}
 workerDefaults: {image: "registry.example.com/team/shop:7", target: shop.workflows}
 workers:
   orders: {}

@@ -38,7 +38,7 @@ def test_a_negative_retention_time_is_refused() -> None:
 
 def test_retention_settings_have_a_time_for_each_final_status() -> None:
     """Unset ones keep their defaults."""
-    settings = read_settings(RetentionSettings, {"LOOM_DEV": "1", "LOOM_KEEP_COMPLETED": "5", "LOOM_DATA": "d"})
+    settings = read_settings(RetentionSettings, {"LOOM_DEV": "1", "LOOM_KEEP_COMPLETED": "5ms", "LOOM_DATA": "d"})
 
     assert settings.keep == replace(RetentionPolicy(), completed=5)
     assert settings.archive is None

@@ -7,11 +7,13 @@ from pathlib import Path
 
 import pytest
 
+from loom_cli.probe import service_url
+from loom_embedded.cluster import read_cluster_settings
 from loom_event_store.settings import EventStoreSettings
 from loom_retention.schema import SCHEMA
 from loom_retention.settings import RetentionSettings
 from loom_servicekit.database.storage import open_storage
-from loom_servicekit.process.typos import list_typos
+from loom_servicekit.process.typos import check_variables, list_typos
 from loom_servicekit.settings import SettingsError, list_variables, read_settings
 from loom_supervisor.settings import SupervisorSettings
 from loom_timers.settings import TimersSettings
@@ -31,7 +33,7 @@ def slips(cls=RetentionSettings, **variables):
 @pytest.mark.parametrize("command", [("loom", "retention"), ("loom_retention",)])
 def test_a_service_logs_its_slips_its_store_and_its_times(command, tmp_path):
     """Both ways to start a service do."""
-    variables = {"LOOM_DB_URL": "", "LOOM_KEEP_CANCELED": "2555d", "LOOM_KEEP_FAILED": "7d"}
+    variables = {"LOOM_HOTS": "0.0.0.0", "LOOM_KEEP_FAILED": "7d"}
     env = environ() | variables | {"LOOM_DEV": "1", "LOOM_PORT": "0", "LOOM_EVENT_STORE_URL": "http://127.0.0.1:1"}
     log = ""
 
@@ -44,8 +46,7 @@ def test_a_service_logs_its_slips_its_store_and_its_times(command, tmp_path):
         finally:
             process.kill()
 
-    assert "LOOM_DB_URL is set but empty, so the service uses SQLite" in log
-    assert "did you mean LOOM_KEEP_CANCELLED?" in log
+    assert "did you mean LOOM_HOST?" in log
     assert f"stores its data in SQLite, in {tmp_path / 'loom-data' / 'retention.db'}" in log
     assert "completed 30d, failed 7d, cancelled 30d, continued 30d" in log
 
@@ -61,16 +62,70 @@ async def test_the_log_names_postgres_without_any_part_of_its_url(postgres, capl
         assert caplog.messages[0] == "retention stores its data in Postgres, at LOOM_DB_URL"
 
 
-@pytest.mark.parametrize("name", ["LOOM_DB_URL", "LOOM_DB_URL_FILE", "LOOM_KEEP_FAILED"])
-def test_an_empty_variable_that_can_lose_data_is_named(name):
-    """It counts as unset, so the service starts with the default."""
-    assert [slip.partition(",")[0] for slip in slips(**{name: " "})] == [f"{name} is set but empty"]
+def check(cls=RetentionSettings, **variables):
+    """Check the variables as a service does."""
+    check_variables(set(list_variables(cls)), variables)
 
 
-def test_an_empty_variable_without_consequence_is_accepted():
-    """A file fills it in, its default is harmless, or the service doesn't read it."""
-    assert slips(LOOM_DB_URL="", LOOM_DB_URL_FILE="/run/url", LOOM_LOG="") == []
-    assert slips(SupervisorSettings, LOOM_DB_URL="", LOOM_KEEP_FAILED="") == []
+@pytest.mark.parametrize(
+    ("name", "value", "fix"),
+    [
+        ("LOOM_DB_URL", " ", "give the variable a value"),
+        ("LOOM_DB_URL_FILE", "", "give the variable a value"),
+        ("LOOM_KEEP_FAILED", "", "give the variable a value"),
+        ("LOOM_DATABASE_URL", "secret", "rename it to LOOM_DB_URL"),
+        ("LOOM_KEEP_COMPLETE", "secret", "rename it to LOOM_KEEP_COMPLETED"),
+        ("LOOM_KEPP_FAILED_FILE", "secret", "rename it to LOOM_KEEP_FAILED_FILE"),
+    ],
+)
+def test_a_slip_that_would_lose_data_is_refused(name, value, fix):
+    """The value may be a secret."""
+    with pytest.raises(SettingsError, match=f"^{name} is.*: {fix}, or unset it$") as raised:
+        check(**{name: value})
+
+    assert "secret" not in str(raised.value)
+
+
+def test_a_slip_without_consequence_is_accepted():
+    """A file fills the variable in, SQLite is chosen, the default is harmless, or the service doesn't read it."""
+    check(LOOM_DB_URL="", LOOM_DB_URL_FILE="/run/url", LOOM_LOG="")
+    check(LOOM_DB_URL="", LOOM_DATA="/data")
+    check(LOOM_DB_URL="postgresql://db", LOOM_DATABASE_URL="postgresql://other")
+    check(SupervisorSettings, LOOM_DB_URL="", LOOM_KEEP_FAILED="")
+
+    assert slips(LOOM_DB_URL="", LOOM_DATA="/data", LOOM_LOG="") == []
+
+
+def test_a_service_with_an_empty_url_exits_without_a_file(tmp_path):
+    """A deploy has passed a variable that wasn't set."""
+    env = environ() | {"LOOM_DEV": "1", "LOOM_PORT": "0", "LOOM_DB_URL": ""}
+
+    with forking.Popen(
+        [sys.executable, "-m", "loom", "event-store"], cwd=tmp_path, env=env, stderr=subprocess.PIPE, text=True
+    ) as process:
+        assert "LOOM_DB_URL is set but empty" in process.stderr.read()
+
+    assert process.returncode == 2
+    assert not list(tmp_path.iterdir())
+
+
+@pytest.mark.parametrize(
+    ("variables", "words"),
+    [({"LOOM_KEEP_COMPLETE": "3650d"}, "rename it")]
+    + [({"LOOM_KEEP_COMPLETED": number}, "needs a unit") for number in ("365", "2592000", "30.0", "+7")],
+)
+def test_the_library_and_loom_dev_refuse_such_times_too(variables, words):
+    """Nobody knows whether a bare number means days, seconds or milliseconds."""
+    with pytest.raises(SettingsError, match=words):
+        read_cluster_settings(variables, None)
+
+
+def test_the_port_of_a_service_in_kubernetes_is_ignored():
+    """Beside a Service named loom, each pod gets this variable."""
+    variables = {"LOOM_DEV": "1", "LOOM_PORT": "tcp://10.0.0.1:7300"}
+
+    assert read_settings(RetentionSettings, variables).port == 7303
+    assert service_url("retention", variables).endswith(":7303")
 
 
 @pytest.mark.parametrize(
@@ -102,6 +157,8 @@ def test_variables_of_other_services_of_commands_and_of_kubernetes_are_accepted(
     for service in ("LOOM", "LOOM_EVENT_STORE", "LOOM_TIMERS", "LOOM_RETENTION", "LOOM_DB", "LOOM_KAFKA_BOOTSTRAP"):
         links = ("SERVICE_HOST", "SERVICE_PORT", "SERVICE_PORT_HTTP", "PORT_7300_TCP", "PORT_7300_TCP_ADDR")
         variables |= {f"{service}_{link}": "1" for link in links} | {f"{service}_PORT": "tcp://10.0.0.1:7300"}
+
+    check(cls, **variables)
 
     assert slips(cls, **variables) == []
 

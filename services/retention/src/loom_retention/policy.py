@@ -104,7 +104,7 @@ def show_times(keep: RetentionPolicy) -> str:
 def list_warnings(policies: Policies) -> Iterator[str]:
     """Yield a sentence for each time that is under a minute, with the setting or the policy that it comes from."""
     for name, short in _list_short(asdict(policies.settings)):
-        yield f"LOOM_KEEP_{name.upper()} {short}: a bare number means milliseconds, so write 30d for 30 days"
+        yield f"LOOM_KEEP_{name.upper()} {short}: if you meant days, write a time such as 30d"
     for target, times in policies.own.items():
         for _, short in _list_short(times):
             yield f"{target} {short}: if you meant days, write a time such as 30d"

@@ -12,7 +12,7 @@ from loom.kernel.model.times import UNITS_MS
 DAY_MS = 24 * 3600 * 1000
 INHERIT = "default"
 
-_MS = {"unit": "ms"}  # so that the settings accept units
+_MS = {"unit": "ms", "needs_unit": True}  # for the settings, in which a bare 365 would mean milliseconds
 
 
 @strict_dataclass
