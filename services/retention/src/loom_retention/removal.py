@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Iterable, Sequence
-from contextlib import suppress
 
 from loom import metrics
 from loom.buckets.port import BucketUnavailable
@@ -12,7 +11,6 @@ from loom.errors import ExecutionGone, NotFound
 from loom.ids import Incarnation, Instant
 from loom.kernel import calls as c
 from loom.kernel.model.heads import Head
-from loom.kernel.text.debts import describe_debt
 from loom.stores.event_store import EventStore
 from loom_retention.archive import Altered, Archive
 from loom_retention.reports import ReportBuilder
@@ -98,10 +96,7 @@ class Remover:
         """Delete the executions in one call. If that fails, halve them: they may be too large, or one is bad."""
         call = c.DeleteEnded(namespace=heads[0].namespace, items=list_logs(heads), reason=self._reason)
         try:
-            debts = [debt for head in heads if head.debt_list for debt in await self._read_debts(head)]
-            deletions = await self._store.ask(call)
-            self._report_deletions(heads, deletions)
-            _log_debts(debts, deletions)
+            self._report_deletions(heads, await self._store.ask(call))
         except Exception as error:
             await check_store(self._store)
             if len(heads) == 1:
@@ -109,11 +104,6 @@ class Remover:
             else:
                 await self._delete(heads[: len(heads) // 2])
                 await self._delete(heads[len(heads) // 2 :])
-
-    async def _read_debts(self, head: Head) -> tuple[c.Debt, ...]:
-        with suppress(ExecutionGone, NotFound):
-            return (await self._store.ask(c.ListDebts(namespace=head.namespace, execution_id=head.execution_id))).items
-        return ()
 
     def _report_deletions(self, heads: list[Head], deletions: c.Deletions) -> None:
         kept, gone = {each.incarnation: each.why for each in deletions.kept}, set(deletions.gone)
@@ -129,14 +119,6 @@ class Remover:
         trace = None if isinstance(error, Altered) else error
         log.error("%s is kept: its log could not be archived or deleted: %s", head.ref, error, exc_info=trace)
         self._report.add(head, "failed", f"{type(error).__name__}: {error}")
-
-
-def _log_debts(debts: Iterable[c.Debt], deletions: c.Deletions) -> None:
-    """Leave the keys that nobody has checked in the log, because their executions no longer have them."""
-    kept = {each.incarnation for each in deletions.kept}
-    for debt in debts:
-        if debt.execution.incarnation not in kept:
-            log.warning("deleted an open debt in the namespace %s: %s", debt.execution.namespace, describe_debt(debt))
 
 
 async def check_store(store: EventStore) -> None:

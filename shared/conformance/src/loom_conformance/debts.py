@@ -359,14 +359,28 @@ async def only_a_forced_erasure_deletes_a_due_undo(harness: Harness) -> None:
 
 
 @SUITE.case
-async def doubts_go_with_their_execution(harness: Harness) -> None:
-    """I76: and retention looks at an execution again as soon as its undos are dismissed."""
+async def only_an_erasure_deletes_an_open_doubt(harness: Harness) -> None:
+    """I76: somebody may still need its key."""
+    execution = await start_owing(harness, begin("ship"), *doubt())
+    named: dict[str, Any] = {"namespace": harness.namespace, "items": await read_logs(execution)}
+
+    async with harness.check_unchanged(execution):
+        await check_refused(ExecutionPinned, execution.delete())
+        await harness.store.ask(c.DeleteEnded(**named, reason="a rule"))
+    await harness.store.ask(c.EraseExecutions(**named, requested_at=NEVER))
+
+    check_equal((await execution.head()).status, "deleted")
+
+
+@SUITE.case
+async def an_execution_goes_when_its_debts_are_settled(harness: Harness) -> None:
+    """I76: retention looks at an execution again as soon as its debts are dismissed."""
     harness.namespace = Namespace(mint("debts"))
     execution = await start_owing(harness, *pay(), begin("ship"), *doubt())
     await harness.pass_days(1)
     await harness.store.ask(c.Postpone(namespace=harness.namespace, items=await read_logs(execution)))
 
-    await _dismiss(execution, step="pay")
+    await _dismiss(execution)
 
     ended = c.ListEnded(**select_completed(harness) | {"status": Status.CANCELLED})
     check_equal([each.pinned for each in (await harness.store.ask(ended)).items], [None])
@@ -429,7 +443,7 @@ async def a_step_that_only_waits_leaves_no_debt(harness: Harness) -> None:
 
 
 @SUITE.case
-async def a_kept_payment_is_a_need_of_its_own_and_pins_nothing(harness: Harness) -> None:
+async def a_kept_payment_is_a_need_of_its_own_and_keeps_its_execution(harness: Harness) -> None:
     """I76: the workflow may be right."""
     harness.namespace = Namespace(mint("debts"))
     execution = await start_with(harness, *pay(), _change(CHANGED, "0/pay/0", "owed", "kept"))
@@ -438,5 +452,4 @@ async def a_kept_payment_is_a_need_of_its_own_and_pins_nothing(harness: Harness)
     await _check_debts(execution, kept=1)
     check_equal(await _list_needs(harness), [("kept", 1)])
     check_equal(await _list(execution), [("pay", "kept", "key-0")])
-    await harness.store.ask(c.Delete(**execution.seen))
-    check_equal(await _list_needs(harness), [])
+    await check_refused(ExecutionPinned, execution.delete())

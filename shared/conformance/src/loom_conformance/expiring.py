@@ -174,6 +174,32 @@ async def a_set_empties_the_edges_that_nobody_consumed(harness: Harness) -> None
 
 
 @SUITE.case
+async def a_pin_keeps_the_descendants_except_from_an_erasure(harness: Harness) -> None:
+    """I45: an expired pin keeps none."""
+    root = await harness.start_owned()
+    child = await root.start_child("child")
+    await child.claim()
+    kept, erased = await _end_child(child), await child.start_child("erased")
+    for execution in (erased, child, root):
+        await execution.end()
+    await harness.store.ask(c.SetPin(**root.seen, owner="legal", reason="case 7", ttl_ms=60_000))
+
+    async with harness.check_unchanged(child, kept):
+        await check_refused(ExecutionPinned, kept.delete())
+        deletions = await _delete(harness, await read_logs(child, kept))
+    logs = await read_logs(erased)
+    await harness.store.ask(c.EraseExecutions(namespace=harness.namespace, items=logs, requested_at=NEVER))
+
+    check_equal(
+        {each.why for each in deletions.kept}, {f"legal has pinned its ancestor {root.ref.execution_id}: case 7"}
+    )
+    check_equal((await erased.head()).status, "deleted")
+    await harness.store.ask(c.SetPin(**root.seen, owner="legal", reason="case 7", ttl_ms=1))
+    await harness.pass_time(2)
+    check_equal((await _delete(harness, await read_logs(child, kept))).kept, ())
+
+
+@SUITE.case
 async def a_pin_that_meets_a_set_is_kept_or_refused(harness: Harness) -> None:
     """I45: no pin is acknowledged for an execution that the set deletes."""
     for order in (1, -1):

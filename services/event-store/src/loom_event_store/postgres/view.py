@@ -100,17 +100,21 @@ class PostgresView(SqlView):
         found = self._all("heads_of", rows.head_from, incarnations=tuple(map(int, incarnations)))
         return {head.incarnation: head for head in found}
 
+    def pins_of(self, heads: Iterable[int]) -> dict[int, tuple[Pin, ...]]:
+        pins: dict[int, list[Pin]] = defaultdict(list)
+        for row_id, pin in self._all("pins_of", lambda row: (row["head"], rows.pin_from(row)), heads=tuple(heads)):
+            pins[row_id].append(pin)
+        return {row_id: tuple(found) for row_id, found in pins.items()}
+
     def ties(self, heads: Iterable[Head]) -> dict[int, Ties]:
         wanted = {head.row_id: head.incarnation for head in heads}
-        pins: dict[int, list[Pin]] = defaultdict(list)
-        for row_id, pin in self._all("pins_of", lambda row: (row["head"], rows.pin_from(row)), heads=tuple(wanted)):
-            pins[row_id].append(pin)
+        pins = self.pins_of(wanted)
         above: dict[Incarnation, list[Edge]] = defaultdict(list)
         below: dict[Incarnation, list[Edge]] = defaultdict(list)
         for edge in self._all("edges_around", rows.edge_from, heads=tuple(wanted), incarnations=tuple(wanted.values())):
             above[edge.child.incarnation].append(edge)
             below[edge.parent.incarnation].append(edge)
-        return {row: Ties(tuple(above[each]), tuple(below[each]), tuple(pins[row])) for row, each in wanted.items()}
+        return {row: Ties(tuple(above[each]), tuple(below[each]), pins.get(row, ())) for row, each in wanted.items()}
 
     def pending_items(self, heads: Iterable[Head]) -> dict[int, PendingItems]:
         return dict(self._all("unheard", unheard_from, heads=tuple(head.row_id for head in heads)))

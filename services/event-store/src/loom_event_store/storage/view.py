@@ -144,6 +144,9 @@ class SqlView(SqlBudgetView, SqlFlowControlView, SqlFailureView, SqlErasureView,
         (found,) = self._all("count_ended", _count_from, **rows.plain_row(call), limit=limit)
         return found
 
+    def pins_of(self, heads: Iterable[int]) -> dict[int, tuple[Pin, ...]]:
+        return {head: self.pins(head) for head in heads}
+
     def ties(self, heads: Iterable[Head]) -> dict[int, Ties]:
         return {
             h.row_id: Ties(self.edges_of_child(h.ref), self.edges_of_parent(h.ref), self.pins(h.row_id)) for h in heads

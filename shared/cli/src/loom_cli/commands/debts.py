@@ -3,27 +3,20 @@
 from __future__ import annotations
 
 from argparse import ArgumentParser, Namespace
-from collections.abc import Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Sequence
 from dataclasses import replace
 
 from loom.client.debts import check_dismissable, dismiss_debts, read_debts
-from loom.errors import LoomError, Refused
-from loom.ids import ExecutionId, Instant
 from loom.kernel import calls as c
 from loom.kernel.model.tallies import FAILED_ITEMS
 from loom.kernel.text.debts import format_number
 from loom.kernel.text.events import format_step
-from loom.kernel.text.times import show_second
-from loom.retention.policies import ReadKeeping
 from loom.stores.event_store import EventStore
 from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_server, filled_text
 from loom_cli.frame.command import Command, with_store
 from loom_cli.frame.output import Output, TableBlock
 from loom_cli.frame.progress import measure_progress
-
-DATES_MAX = 200  # each takes a call, and the oldest executions come first
 
 
 def declare_debts(parser: ArgumentParser) -> None:
@@ -43,7 +36,7 @@ def declare_debts(parser: ArgumentParser) -> None:
 
 async def _list(store: EventStore, args: Namespace, output: Output) -> Exit:
     debts = await _read_chosen(store, args)
-    _print_debts(debts, output, await _read_expiries(store, debts))
+    _print_debts(debts, output)
     if not debts:
         output.say("found no debts that need an operator")
     return Exit.COMPLETED
@@ -81,33 +74,17 @@ async def _read_chosen(store: EventStore, args: Namespace) -> list[c.Debt]:
     return [debt for chosen in _choose(args) for debt in await read_debts(store, chosen)]
 
 
-async def _read_expiries(store: EventStore, debts: Sequence[c.Debt]) -> dict[ExecutionId, Instant]:
-    """Return when retention deletes each execution with its debts. Leave out those for which nobody knows that."""
-    expiries = {}
-    with suppress(LoomError):  # retention is away, or the caller may not ask it
-        for run in list(dict.fromkeys(debt.execution for debt in debts))[:DATES_MAX]:
-            with suppress(Refused):  # the execution is still open
-                keeping = await store.ask(ReadKeeping(namespace=run.namespace, execution_id=run.execution_id))
-                if keeping.kept_until is not None:
-                    expiries[run.execution_id] = keeping.kept_until
-    return expiries
-
-
-def _print_debts(debts: Sequence[c.Debt], output: Output, expiries: Mapping[ExecutionId, Instant] = {}) -> None:
+def _print_debts(debts: Sequence[c.Debt], output: Output) -> None:
     columns = ["execution", "step", "idempotency key", "debt"]
     rows = [
         [each.execution.execution_id, format_step(each.step, each.label), each.key or "", each.text] for each in debts
     ]
-    if expiries:
-        columns.append("deleted after")
-        for row, debt in zip(rows, debts, strict=True):
-            row.append(show_second(at) if (at := expiries.get(debt.execution.execution_id)) else "")
     output.result(c.Debts(items=tuple(debts)), TableBlock(tuple(columns), tuple(map(tuple, rows))))
 
 
 DETAILS = """
 Without an ID, the list covers the namespace. Look up each idempotency key in the service that the step calls.
 `loom undo` runs owed undos, and `loom undo --dismiss` records that you have settled a debt by hand.
-Retention deletes an execution with its doubts and kept payments. The last column shows when.
+Retention keeps an execution until you have settled its debts.
 """
 COMMAND = Command("debts", declare_debts, with_store(_list), details=DETAILS)

@@ -247,7 +247,7 @@ class Head:
 
     @property
     def doubts(self) -> int:
-        """The number of other debts that only an operator can settle. Doubts don't delay a deletion."""
+        """The number of other debts that only an operator can settle."""
         if self.debts is None:
             return 0
         return self.debts.doubt + self.debts.unreceived + self.debts.abandoned + (self.debts.begun if self.ended else 0)

@@ -13,13 +13,14 @@ from loom.kernel.model.objects import ARCHIVE, ObjectName
 from loom.kernel.model.pins import AUDIT_OWNER, Ties, is_in_force, why_pinned
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.model.tombstones import make_tombstone
+from loom.kernel.rules.ancestor_pins import find_pinned_ancestors
 from loom.kernel.rules.budgets import forget_budgets
 from loom.kernel.rules.fleet import DAY_MS, list_purges
 from loom.kernel.rules.outcomes import STOPPED, release_edges
 from loom.kernel.store.change import Change, RemovePointer, TxContext, UseValues, Write, WriteHead, WriteTombstones
 from loom.kernel.store.flow_control import list_lane_removals
 from loom.kernel.store.view import View
-from loom.kernel.text.debts import why_owing
+from loom.kernel.text.debts import why_indebted, why_owing
 
 PAGE_EVENTS, PAGE_LOG_BYTES = 20_000, 64 << 20
 """A page ends when its logs have this much together, so that deleting it takes a fraction of a call's timeout."""
@@ -138,7 +139,14 @@ def is_seen(head: Head, log: c.SeenLog) -> bool:
 
 
 def find_pinned(view: View, heads: Sequence[Head], ties: dict[int, Ties], now: Instant) -> dict[int, str]:
-    """Return the reason of each execution that is pinned, by `row_id`."""
+    """Return the reason of each execution that retention must keep, by `row_id`."""
+    pinned = find_pinned_ancestors(view, heads, now)
+    pinned |= {head.row_id: reason for head in heads if (reason := why_indebted(head))}
+    return pinned | find_needed(view, heads, ties, now)
+
+
+def find_needed(view: View, heads: Sequence[Head], ties: dict[int, Ties], now: Instant) -> dict[int, str]:
+    """Return the reason of each execution that an erasure must keep, too, by `row_id`."""
     wanted = {edge.parent.incarnation for each in ties.values() for edge in each.as_child}
     parents = view.heads_of(sorted(wanted)) if wanted else {}
     pinned = dict.fromkeys(_list_with_waiting_messages(view, heads), WAITING)

@@ -190,6 +190,9 @@ class View(BudgetView, FlowControlView, PauseView, Protocol):
 
     def pins(self, head: int) -> tuple[Pin, ...]: ...
 
+    def pins_of(self, heads: Iterable[int]) -> dict[int, tuple[Pin, ...]]:
+        """Return the pins of these heads by `row_id`, in one read. A head without pins may be missing."""
+
     def ties(self, heads: Iterable[Head]) -> dict[int, Ties]:
         """Return the rows that may pin each head, by `row_id`, in a few reads. Edges may lack their outcomes."""
 

@@ -121,10 +121,17 @@ def format_left(debts: DebtCounts) -> str:
 
 
 def why_owing(head: Head) -> str | None:
-    """Return why the execution's debts keep it from being deleted, or None."""
+    """Return why the execution's undos keep it from being erased, or None."""
     if not head.undos_left:
         return None
     return f"it owes {format_number(head.undos_left, 'undo')}, which `loom undo` runs or dismisses"
+
+
+def why_indebted(head: Head) -> str | None:
+    """Return why any debt keeps the execution from retention, or None. Its keys would be lost with it."""
+    if head.undos_left or head.debt_list is None:
+        return why_owing(head)
+    return "it has an open debt, which `loom debts` lists and `loom undo` settles"
 
 
 def format_unlisted(head: Head) -> str:
