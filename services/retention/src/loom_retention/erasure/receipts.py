@@ -17,7 +17,7 @@ OWN_FAULT = "the erasure"  # the name of the remnant for a round that has failed
 BEYOND_REACH = (
     "ids in tombstones, logs and traces, names in limits and rates, and this receipt",
     "the balances of shared budgets, with their keys or the plain digests of these",
-    "backups, the database's WAL and free pages, and earlier versions of objects in a bucket",
+    "backups, the WAL and free pages of Postgres, and earlier versions of objects in a bucket",
     "what steps have written elsewhere, and the outbox and receipts in your own database",
     "messages and results in other executions, which aren't listed if either side was deleted earlier",
     "of executions that were deleted earlier without a copy: tombstones, and large values for a day",

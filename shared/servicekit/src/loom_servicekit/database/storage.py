@@ -8,6 +8,8 @@ from contextlib import asynccontextmanager, closing
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
+from loom.buckets.folder import FILE_MODE, close_to_others, make_private_folder
+from loom.errors import StoreUnavailable
 from loom_servicekit.database.bridges import read_bridge
 from loom_servicekit.database.migrations import Schema
 from loom_servicekit.database.sqlite import SqliteFile, SqliteTables, open_file, read_features, read_migrations
@@ -45,12 +47,14 @@ async def open_storage(
     storage is closed on exit. The Postgres driver is loaded only for a database.
     """
     if settings.db_url is None:
-        settings.data.mkdir(parents=True, exist_ok=True)
+        make_private_folder(settings.data)
         path = settings.data / f"{schema.name.replace('_', '-')}.db"
         log.info("%s stores its data in SQLite, in %s", schema.name, path.absolute())
         package = sqlite or schema.package
+        _prepare_file(path)
         file = open_file(path, read_migrations(package), features=read_features(package), bridge=read_bridge(package))
         with closing(file):
+            _locate_mark(path).touch()
             yield file, ()
         return
     from loom_servicekit.database.schema_check import migrated_database
@@ -59,6 +63,26 @@ async def open_storage(
     opened = migrated_database(settings.db_url, [schema], pooler=settings.db_pooler, warm_up=warm_up)
     async with opened as (database, check):
         yield database, (check,)
+
+
+def _prepare_file(path: Path) -> None:
+    """Create a missing file, and close it to other users. Raises StoreUnavailable if it has lost its data."""
+    mark = _locate_mark(path)
+    if not path.exists():
+        # Somebody has removed the file in order to begin anew.
+        mark.unlink(missing_ok=True)
+        path.touch(FILE_MODE)
+    elif mark.exists() and path.stat().st_size == 0:
+        raise StoreUnavailable(
+            f"{path} is empty, but it has had Loom's data: restore it from a backup, or delete it to begin anew"
+        )
+    for each in (path, Path(f"{path}-wal"), Path(f"{path}-shm")):
+        close_to_others(each)
+
+
+def _locate_mark(path: Path) -> Path:
+    """Return the file which shows that the database has been set up. For SQLite, an emptied file is a new one."""
+    return path.with_suffix(".created")
 
 
 @asynccontextmanager
@@ -74,4 +98,4 @@ def tables_in(storage: SqliteFile | Database, schema: Schema) -> Tables:
         return SqliteTables(storage, read_statements(schema.package, None), flush=not schema.is_derived)
     from loom_servicekit.database.postgres import PostgresTables
 
-    return PostgresTables(storage, read_statements(schema.package, schema.name))
+    return PostgresTables(storage, read_statements(schema.package, schema.name), flush=not schema.is_derived)
