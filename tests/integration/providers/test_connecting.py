@@ -5,14 +5,12 @@ import os
 import traceback
 from urllib.parse import urlsplit
 
+import certifi
 import pytest
 
 from loom.errors import StoreUnavailable
-from loom_cli.commands.doctor.checks.database import check_database
-from loom_cli.commands.doctor.checks.settings import DoctorSettings
 from loom_embedded.schemas import SCHEMAS
 from loom_servicekit.background.retries import poll
-from loom_servicekit.database import connecting
 from loom_servicekit.database.migrations import DatabaseUnreachable, migrate
 from loom_servicekit.database.postgres import open_pool
 from loom_servicekit.database.schema_check import SchemaCheck
@@ -83,18 +81,15 @@ async def test_settings_in_a_url_still_reach_the_server(url):
     assert await fetch(f"{url}?application_name=a@b&options=-c%20work_mem%3D5MB", shown) == "a@b5MB"
 
 
-async def test_channel_binding_is_warned_about_once(url, caplog):
-    """The doctor reports it, too."""
-    connecting._warn_of_binding.cache_clear()
+async def test_channel_binding_refuses_a_server_that_proves_nothing(secured, url, monkeypatch):
+    """Anyone on the way could have made its certificate. The advice helps."""
+    monkeypatch.setenv("SSL_CERT_FILE", certifi.where())
 
-    for _ in range(2):
-        await fetch(f"{url}?channel_binding=require", "SELECT 1")
-    findings = await check_database(DoctorSettings(db_url=f"{url}?channel_binding=require"))
+    await assert_refused(f"{url}?sslmode=require&channel_binding=require", "isn't trusted.*check sslrootcert")
+    monkeypatch.setenv("PGCHANNELBINDING", "require")
+    await assert_refused(f"{url}?sslmode=require", "isn't trusted")
 
-    assert ["channel binding" in message for message in caplog.messages] == [True]
-    assert {finding.check for finding in findings if finding.verdict == "warning"} - {"durability"} == {
-        "channel binding"
-    }
+    assert await fetch(f"{url}?channel_binding=require&sslrootcert={secured.ca_file}", IS_ENCRYPTED) is True
 
 
 async def assert_refused(url, words):

@@ -1,18 +1,22 @@
 """Tests that Loom flushes each write to disk before it acknowledges it. The drill `machine` uses power cuts."""
 
 import errno
-import logging
 import os
+from contextlib import closing
 from pathlib import Path
 
 import pytest
 
+import loom
 from loom.buckets.folder import Folder
 from loom.buckets.port import BucketUnavailable
-from loom_cli.commands.doctor.checks.database import check_embedded_database
+from loom.ids import ANY
+from loom.kernel import calls as c
+from loom.retention.policies import OwnPolicy, WritePolicy
 from loom_servicekit.access.keys import change_keys
-from loom_servicekit.database import postgres as pools
-from tests.fixtures.postgres import DURABLE, initialised_folder, started_postgres
+from loom_servicekit.database import sqlite
+from tests.fixtures.postgres import fetch
+from tests.fixtures.waiting import until
 
 
 async def test_a_value_is_written_again_after_a_failed_flush(tmp_path, monkeypatch):
@@ -46,24 +50,70 @@ def test_a_file_of_keys_is_flushed_before_it_is_renamed_and_its_folder_afterward
     assert flushes == [(keys.stat().st_ino, False), (Path(tmp_path).stat().st_ino, True)]
 
 
+NOTE_SETTINGS = """
+CREATE TABLE public.seen (name text, setting text);
+CREATE FUNCTION public.note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+    INSERT INTO public.seen VALUES (TG_TABLE_NAME, current_setting('synchronous_commit'));
+    RETURN NULL;
+END $$;
+DO $$ DECLARE name regclass; BEGIN
+    FOR name IN SELECT oid FROM pg_class
+                 WHERE relkind = 'r' AND relnamespace::regnamespace::text IN ('event_store', 'retention') LOOP
+        EXECUTE format('CREATE CONSTRAINT TRIGGER note AFTER INSERT OR UPDATE OR DELETE ON %s INITIALLY DEFERRED '
+                       'FOR EACH ROW EXECUTE FUNCTION public.note()', name);
+    END LOOP;
+END $$
+"""
+"""Records the setting with which each table's changes are committed."""
+
+OF_USERS = {"heads", "events", "inbox", "edges", "approvals", "schedules", "queues", "pins", "policies", "erasures"}
+
+
+@loom.job
+async def charge() -> None:
+    """Do nothing."""
+
+
+@loom.workflow
+async def order(ctx: loom.Context) -> None:
+    """Use a step, a child, an approval and a message."""
+    await charge.step()
+    await ctx.run_child(charge)
+    await ctx.approval("pay")
+    await ctx.receive("paid")
+
+
 @pytest.mark.exhaustive
-async def test_commits_that_a_crash_can_lose_get_a_warning_whose_advice_helps(caplog):
-    """The role's setting wins over the server's."""
+async def test_every_acknowledged_write_waits_for_the_disk_although_the_server_would_not(postgres):
+    """The tests' server has `synchronous_commit = off`. The application's own transactions keep that."""
+    name = await postgres.create_database()
+    url = postgres.database_url(name)
+    async with loom.embedded(url, [order, charge]) as client:
+        await postgres.execute(NOTE_SETTINGS, name)
+        execution = await client.start(order.options(id="o"))
 
-    async def look():
-        pools._warn_of_early_commits.cache_clear()
-        caplog.clear()
-        await (await pools.open_pool(server.url)).close()
-        return next(finding for finding in await check_embedded_database(server.url) if finding.check == "durability")
+        async def list_approvals():
+            return [each async for each in client.approvals()]
 
-    caplog.set_level(logging.WARNING)
-    with initialised_folder() as folder, started_postgres(folder, {**DURABLE, "synchronous_commit": "off"}) as server:
-        finding = await look()
-        assert finding.verdict == "warning"
-        assert finding.found.startswith("synchronous_commit=off")
-        assert "synchronous_commit=off" in caplog.text
+        await until(list_approvals)
+        await client.decide("o", "pay", True)
+        await client.send("o", "paid")
+        await execution.result()
+        await client.schedule("nightly", loom.Every(3600), charge)
+        await client.pause_queue("other")
+        await client.cancel((await client.start("nobody")).id)
+        await client.store.ask(
+            c.SetPin(namespace="default", execution_id="o", incarnation=ANY, owner="legal", reason="case")
+        )
+        await client.store.ask(WritePolicy(namespace="default", keep=OwnPolicy(completed="7d")))
+        await client.erase(subject="ada", reason="asked")
 
-        await server.execute(finding.fix.split("`")[1].replace("...", "postgres"))
+    seen = await fetch(url, "SELECT DISTINCT name, setting FROM seen")
+    assert {(name, setting) for name, setting in seen if name in OF_USERS} == {(name, "on") for name in OF_USERS}
+    assert await fetch(url, "SHOW synchronous_commit") == [("off",)]
 
-        assert (await look()).verdict == "ok"
-        assert "synchronous_commit" not in caplog.text
+
+def test_a_commit_to_sqlite_empties_the_cache_of_the_drive(tmp_path):
+    """Only macOS needs this. Other systems ignore the setting, but report it."""
+    with closing(sqlite._connect(tmp_path / "a.db")) as connection:
+        assert connection.execute("PRAGMA fullfsync").fetchone()[0] == 1

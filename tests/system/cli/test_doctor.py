@@ -129,6 +129,23 @@ async def test_doctor_finds_a_leader_lease_without_a_leader(shell: Shell) -> Non
     assert "loom timers" in found["leader lease timers.overdue"]["fix"]
 
 
+async def test_doctor_finds_a_leader_that_has_never_finished_a_round(shell: Shell) -> None:
+    """Its job fails each time. For the first rounds, that looks like a new installation."""
+    name = "timers.overdue"
+    await run_all_services(shell, without=name)
+
+    async def renew(times):
+        for _ in range(times):
+            term = (await shell.store.ask(c.ReadLeaderLease(name=name))).term
+            await shell.store.ask(c.AcquireLeadership(name=name, owner="a", term=term, ttl_ms=15_000))
+
+    await renew(1)
+    assert not await faults(shell)
+
+    await renew(100)
+    assert "the job fails" in (await faults(shell))[f"leader lease {name}"]["fix"]
+
+
 async def test_doctor_accepts_a_lease_that_a_replaced_service_has_given_up(shell: Shell) -> None:
     """The upgrade page says to run the doctor after each step. A lease that nobody has ever taken is still a fault."""
     name = "event-store.backlogs"
@@ -438,7 +455,7 @@ async def test_doctor_warns_about_retention_times_that_lose_data(shell, postgres
     """A setting and a policy of 30 ms, and a policy in which an earlier release filled in 90 days."""
     await run_all_services(shell)
     assert await warnings(shell, "--db-url", database.application) == []
-    monkeypatch.setenv("LOOM_KEEP_CANCELLED", "30")
+    monkeypatch.setenv("LOOM_KEEP_CANCELLED", "30ms")
     monkeypatch.setenv("LOOM_KEEP_FAILED", "2557d")
     keep = '{"completed":30,"failed":7776000000,"cancelled":2592000000,"continued":null}'
     await postgres.execute(f"INSERT INTO retention.policies VALUES ('shop', '{keep}')", database.name)

@@ -106,7 +106,7 @@ def test_a_service_refuses_a_malformed_url_without_quoting_it(url):
     assert "SECRET" not in str(refused.value)
 
 
-@pytest.mark.parametrize("query", ["channel_binding=require", "ssl=true", "ssl=require", "ssl=disable"])
+@pytest.mark.parametrize("query", ["ssl=true", "ssl=require", "ssl=disable"])
 def test_requiring_tls_does_not_lower_the_mode_of_the_environment(query, monkeypatch):
     """The Helm chart sets PGSSLMODE, and a mode in the URL wins over it."""
     monkeypatch.setenv("PGSSLMODE", "verify-full")

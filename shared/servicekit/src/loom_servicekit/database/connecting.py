@@ -36,8 +36,6 @@ _OF_ROLES = ("22023", "42501", "42704")  # the SQLSTATEs of a role that is unkno
 _SQL = read_statements(__package__, "loom")
 URLS_MAX = 64  # the URLs whose last login a process remembers
 
-NO_BINDING = "the database's URL requires channel binding, which Loom's driver doesn't have, so it only requires TLS"
-VERIFY = "to authenticate the server, replace channel_binding by sslmode=verify-full and sslrootcert=system or a file"
 NO_ROLE = "the login can't take the role in `assume_role`: create that role, and grant it to the login"
 MIXED_UP = "a pooler in transaction mode mixes up prepared statements: set LOOM_DB_POOLER=transaction"
 UNREACHABLE = "the database can't be reached"
@@ -110,12 +108,9 @@ async def log_in(url: str, **options: Any) -> asyncpg.Connection[asyncpg.Record]
 
 def _read_target(url: str) -> Target:
     try:
-        target = _read_current_target(url)
+        return _read_current_target(url)
     except InvalidUrl as error:
         raise StoreUnavailable(str(error)) from None
-    if target.wants_binding:
-        _warn_of_binding()
-    return target
 
 
 @contextmanager
@@ -212,11 +207,6 @@ def _is_of_files(error: Exception) -> bool:
 @cache  # once in each process
 def _warn_of_other_location() -> None:
     log.warning("the file of the database's URL has changed in more than its login: restart to apply the rest")
-
-
-@cache  # once in each process
-def _warn_of_binding() -> None:
-    log.warning("%s: %s", NO_BINDING, VERIFY)
 
 
 def _explain_by_words(error: Exception) -> str | None:

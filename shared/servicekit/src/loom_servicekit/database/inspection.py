@@ -14,7 +14,7 @@ from loom_servicekit.database.migrations import SQL, Record, Schema, read_lost_k
 from loom_servicekit.database.postgres import Connection, reads_standby
 from loom_servicekit.database.roles import ROLE_SETTINGS
 
-DURABILITY = ("fsync", "full_page_writes", "synchronous_commit")  # settings that must not be off
+DURABILITY = ("fsync", "full_page_writes")  # settings that must not be off
 SESSIONS_TRIED = 20  # Pgpool-II draws a server for the reads of each session, so one session proves nothing
 
 

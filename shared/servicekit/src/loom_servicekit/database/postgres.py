@@ -57,7 +57,6 @@ Work = Callable[[Connection], Awaitable[_T]]
 
 STALE_READS = "reads reach a standby of the database, so new executions may be reported as not found"
 USE_PRIMARY = "point the URL at the primary, or in Pgpool-II set load_balance_mode = off"
-COMMIT_DURABLY = "use `ALTER ROLE ... SET synchronous_commit = on` with Loom's role, and restart Loom"
 
 ISOLATION_WRONG = "LM001"
 MEANINGS: dict[str, tuple[type[LoomError], str]] = {
@@ -189,9 +188,9 @@ async def _close_now(pool: Pool) -> None:
 async def _check_role(connection: asyncpg.Connection[asyncpg.Record]) -> None:
     """Check on each new connection that the role's settings apply, as they do behind any pooler (H25).
 
-    Also warn of commits that a crash can lose, and of a standby, whose reads may lack the newest writes.
+    Also warn of a standby, whose reads may lack the newest writes.
     """
-    rows = await connection.fetch(_SQL["read_settings"].text, [*ROLE_SETTINGS, "fsync", "synchronous_commit"])
+    rows = await connection.fetch(_SQL["read_settings"].text, list(ROLE_SETTINGS))
     found = {row["name"]: row["value"] for row in rows}
     if (level := found["default_transaction_isolation"]) != "read committed":
         raise StoreUnavailable(
@@ -199,8 +198,6 @@ async def _check_role(connection: asyncpg.Connection[asyncpg.Record]) -> None:
         )
     if others := [f"{name}={found[name]}" for name, wanted in ROLE_SETTINGS.items() if found[name] != wanted]:
         _warn_of_settings(", ".join(others))
-    if found["synchronous_commit"] == "off" and found["fsync"] == "on":  # without fsync, it is a server for tests
-        _warn_of_early_commits()
     if await reads_standby(connection):
         _warn_of_standby()
 
@@ -208,15 +205,6 @@ async def _check_role(connection: asyncpg.Connection[asyncpg.Record]) -> None:
 async def reads_standby(connection: asyncpg.Connection[asyncpg.Record]) -> bool:
     """Return whether this connection's plain reads reach a standby, as a pooler that balances reads may arrange."""
     return bool(await connection.fetchval(_SQL["is_standby"].text))
-
-
-@cache  # once in each process
-def _warn_of_early_commits() -> None:
-    log.warning(
-        "Loom's connections to Postgres have synchronous_commit=off, so a crash of Postgres can lose accepted jobs "
-        "and repeat steps, even those with once=True: %s",
-        COMMIT_DURABLY,
-    )
 
 
 @cache  # once in each process
@@ -404,17 +392,23 @@ class Database:
 
 
 class PostgresTables:
-    """A service's own tables in a Postgres database. Each call is one transaction."""
+    """A service's own tables in a Postgres database. Each call is one transaction.
 
-    def __init__(self, database: Database, statements: Mapping[str, Statement]) -> None:
+    With `flush`, a write is on the disk when it returns, even if the server has `synchronous_commit = off`.
+    """
+
+    def __init__(self, database: Database, statements: Mapping[str, Statement], *, flush: bool = False) -> None:
         self._database = database
+        self._flush = flush
         self._statements = statements
 
     async def write(self, *requests: Request) -> list[Row]:
         async def work(connection: Connection) -> list[Row]:
-            if len(requests) == 1:
+            if len(requests) == 1 and not self._flush:
                 return await self._run(connection, *requests[0])
             async with connection.transaction(isolation="read_committed"):
+                if self._flush:
+                    await connection.execute(_SQL["commit_durably"].text)
                 for name, alike in groupby(requests[:-1], lambda request: request[0]):  # each in one round trip
                     statement = self._statements[name]
                     await connection.executemany(statement.text, [statement.bind(given) for _, given in alike])

@@ -66,8 +66,6 @@ class Target:
     parameters: Mapping[str, str] = field(repr=False)
     """Everything else that the driver gets, including `user`, `password` and `dbname`."""
     connect_s: float
-    wants_binding: bool
-    """The URL requires channel binding, which the driver doesn't have."""
     names: tuple[str, ...] = field(compare=False)
     """The names of the parameters that messages may show."""
     role: str | None
@@ -95,7 +93,7 @@ def parse_url(url: str) -> Target:
     given = {name: value for name, value in (address | query).items() if value and name not in WITHOUT_EFFECT}
     hosts = _read_hosts(given.pop("host", ""), given.pop("port", ""))
     connect_s = _read_timeout(given.pop("connect_timeout", "0"))
-    wants_binding = given.pop("channel_binding", None) == "require"
+    wants_binding = given.pop("channel_binding", os.environ.get("PGCHANNELBINDING")) == "require"
     role = given.pop("assume_role", None)
     gone_ms = _read_gone_ms(given.pop("tcp_user_timeout", "0"))
     if len(hosts) > 1 and not os.environ.get("PGTARGETSESSIONATTRS"):
@@ -107,7 +105,6 @@ def parse_url(url: str) -> Target:
         hosts=hosts,
         parameters=_translate_security(given, wants_binding),
         connect_s=connect_s,
-        wants_binding=wants_binding,
         names=names,
         role=role,
         gone_ms=gone_ms,
@@ -288,10 +285,12 @@ def _translate_security(given: dict[str, str], wants_binding: bool) -> dict[str,
     if "ssl" in kept:
         least = _read_ssl(kept.pop("ssl"))
         kept["sslmode"] = _raise_mode(kept, least)
+    if wants_binding:
+        # The driver has no channel binding, so only the certificate can prove that this is the real server.
+        kept["sslmode"] = _raise_mode(kept, "verify-full")
+        kept.setdefault("sslrootcert", os.environ.get("PGSSLROOTCERT") or "system")
     if kept.get("sslrootcert", os.environ.get("PGSSLROOTCERT")) == "system":  # anyone gets a certificate from these
         kept |= {"sslrootcert": _locate_system_roots(), "sslmode": _raise_mode(kept, "verify-full")}
-    if wants_binding:
-        kept["sslmode"] = _raise_mode(kept, "require")
     _read_mode(kept)
     return kept
 
@@ -318,5 +317,5 @@ def _read_mode(given: dict[str, str], default: str = "prefer") -> str:
 def _locate_system_roots() -> str:
     file: str | None = ssl.get_default_verify_paths().cafile
     if file is None:
-        raise InvalidUrl("sslrootcert is `system`, but this machine has no file of CA certificates: set SSL_CERT_FILE")
+        raise InvalidUrl("the URL needs the system's CA certificates, but this machine has none: set SSL_CERT_FILE")
     return file

@@ -136,7 +136,7 @@ nothing. Each check is `ok`, `warning`, `wrong` or `not checked`. With shards, c
   keys of the tables, the oldest open snapshot, the connection pooler, and the rights, isolation level and other
   settings of the services' role. Also whether another shard claims one of this database's namespaces.
 - Otherwise, with a Postgres URL in `LOOM_URL`: the oldest open snapshot, and the settings for durability. These are
-  `fsync`, `full_page_writes` and `synchronous_commit`. If no worker is running on that database, one check says so,
+  `fsync` and `full_page_writes`. If no worker is running on that database, one check says so,
   instead of one for each service.
 - With `LOOM_KAFKA_BOOTSTRAP`: the Kafka topics.
 - With `OTEL_EXPORTER_OTLP_ENDPOINT`: whether the trace collector accepts an export.

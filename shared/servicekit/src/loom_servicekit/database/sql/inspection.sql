@@ -2,6 +2,10 @@
 -- The settings of a new session of this role, behind any pooler.
 SELECT name, current_setting(name) AS value FROM unnest(CAST(:names AS text[])) AS name;
 
+-- name: commit_durably
+-- For this transaction only, so that it works behind a pooler. A stricter setting stays.
+SELECT set_config('synchronous_commit', 'on', true) WHERE current_setting('synchronous_commit') = 'off';
+
 -- name: is_standby
 -- Whether a plain read reaches a standby. Pgpool-II would send a catalogue or pg_is_in_recovery() to the primary.
 SELECT current_setting('in_hot_standby') = 'on';

@@ -8,13 +8,11 @@ from loom.errors import StoreUnavailable
 from loom_cli.commands.doctor.checks.findings import Finding, ok, skip, warn, wrong
 from loom_cli.commands.doctor.checks.settings import DoctorSettings
 from loom_embedded.schemas import SCHEMAS
-from loom_servicekit.database.connecting import NO_BINDING, VERIFY
 from loom_servicekit.database.inspection import DURABILITY, Inspection, OpenSnapshot, inspect_database
 from loom_servicekit.database.migrations import RESTORE_AGAIN, Record, migrations_of, why_different
-from loom_servicekit.database.postgres import COMMIT_DURABLY, STALE_READS, USE_PRIMARY
+from loom_servicekit.database.postgres import STALE_READS, USE_PRIMARY
 from loom_servicekit.database.roles import ROLE_SETTINGS
 from loom_servicekit.database.sqlite import NEWER, why_too_old
-from loom_servicekit.database.urls import parse_url
 from loom_servicekit.settings import Pooler
 
 OLDEST_POSTGRES = 15
@@ -34,7 +32,6 @@ async def check_database(settings: DoctorSettings) -> list[Finding]:
         return [wrong("database", found, fix)]
     return [
         _check_version(inspection.version),
-        *([warn("channel binding", NO_BINDING, VERIFY)] if parse_url(settings.db_url).wants_binding else []),
         _check_durability(inspection),
         *_check_role(inspection),
         _check_pooler(inspection, settings.db_pooler),
@@ -75,12 +72,8 @@ def _check_durability(inspection: Inspection) -> Finding:
     """Only warn, because a server for tests may do without."""
     if off := ", ".join(f"{name}=off" for name in DURABILITY if inspection.settings[name] == "off"):
         found = f"{off}, so a power failure can lose acknowledged writes"
-        fix = "set each to on in the server's configuration"
-        if inspection.settings["synchronous_commit"] == "off":
-            # An application may have turned it off on purpose, and only Loom's role needs it.
-            fix += f"; for synchronous_commit, {COMMIT_DURABLY}"
-        return warn("durability", found, fix)
-    return ok("durability", "fsync and full_page_writes are on, and so is synchronous_commit")
+        return warn("durability", found, "set each to on in the server's configuration")
+    return ok("durability", "fsync and full_page_writes are on")
 
 
 def _check_role(inspection: Inspection) -> Iterator[Finding]:
