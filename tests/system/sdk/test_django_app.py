@@ -7,8 +7,8 @@ import signal
 import subprocess
 import sys
 from itertools import takewhile
-from urllib.request import urlopen
 
+import httpx
 import pytest
 
 from loom import receipts
@@ -191,8 +191,8 @@ def test_manage_py_runs_commands_with_the_projects_workflows_database_namespace_
     with subprocess.Popen(words, env=project.environ, stdout=subprocess.PIPE, text=True) as console:
         try:
             link = console.stdout.readline().strip()
-            with urlopen(link.replace("/home/", "/executions/"), timeout=60) as page:
-                listed = page.read().decode()
+            with httpx.Client(follow_redirects=True, timeout=60) as browser:
+                listed = browser.get(link.replace("/home/", "/executions/")).text
         finally:
             console.send_signal(signal.SIGTERM)
 

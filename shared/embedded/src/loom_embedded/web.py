@@ -13,10 +13,12 @@ from fastapi import FastAPI
 from starlette.types import Receive, Scope, Send
 
 from loom.errors import Forbidden
+from loom_servicekit.access.cookies import PlainCookies
 from loom_servicekit.access.gate import open_gate
 from loom_servicekit.access.settings import AccessSettings, why_closed
 from loom_servicekit.background.loops import Loop
 from loom_servicekit.http.hosts import LoopbackHosts
+from loom_servicekit.http.link_keys import LinkKey
 from loom_servicekit.http.problems import problem_response
 from loom_servicekit.process.app import create_app
 from loom_servicekit.service import Lifecycle, Service
@@ -61,11 +63,17 @@ class Web:
         prefixes = tuple(prefix for service in self._services for prefix in service.signed_prefixes)
         return all(path.startswith(prefixes) for path in (scope["path"], scope["raw_path"].decode("latin-1")))
 
-    def make_port(self, host: str, port: int) -> Port:
-        """Return the server for this address. Raises SettingsError if it needs keys, as a service would."""
+    def make_port(self, host: str, port: int, link_key: str | None) -> Port:
+        """Return the server for this address. Raises SettingsError if it needs keys, as a service would.
+
+        Without access control, requests need the `link_key`, if there is one.
+        """
         if reason := why_closed(self._access, host, dev=self._is_dev):
             raise SettingsError(reason)
         app = self._make_app()
+        if self._gate is None and link_key is not None:
+            app.add_middleware(LinkKey, key=link_key, port=port)
+            app.add_middleware(PlainCookies)  # the last one runs first
         if self._gate is None:
             app.add_middleware(LoopbackHosts)
         return Port(app, host, port)

@@ -116,16 +116,20 @@ async def connect(url: str) -> AsyncIterator[Server]:
         yield Server(store=store, timers=timers)
 
 
-def embed(url: str, *, leads: bool, address: tuple[str, int] | None = None) -> EmbeddedStore:
+def embed(
+    url: str, *, leads: bool, address: tuple[str, int] | None = None, link_key: str | None = None
+) -> EmbeddedStore:
     """Return the services for this process, on an embedded Loom's database. Only one that `leads` creates tables.
 
-    `address`: the host and port for the console and the REST API.
+    `address`: the host and port for the console and the REST API. `link_key` is as in `Options`.
     """
     from loom_embedded.store import EmbeddedStore
 
     connections = _read_connections(os.environ)
     try:
-        return EmbeddedStore.on(read_data(url), leads=leads, creates=leads, connections=connections, address=address)
+        return EmbeddedStore.on(
+            read_data(url), leads=leads, creates=leads, connections=connections, address=address, link_key=link_key
+        )
     except ValueError as error:
         raise Invalid(str(error)) from None
 
