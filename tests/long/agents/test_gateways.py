@@ -77,7 +77,7 @@ async def test_a_response_with_only_an_error_counts_as_its_status(env, adapter, 
     ("function", "old", "new", "test", "arguments"),
     [
         (
-            gateways._locate_failure,
+            gateways._locate_break,
             "in _BROKEN_OFF",
             "in ()",
             test_half_an_answer_is_retried_and_billed,

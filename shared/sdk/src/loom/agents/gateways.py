@@ -53,9 +53,9 @@ def _locate_failure(body: object) -> tuple[int, Mapping[str, Any]] | None:
         return None
     choices = body.get("choices")
     for choice in choices if isinstance(choices, list) else ():
-        if isinstance(choice, dict) and choice.get("finish_reason") in _BROKEN_OFF:
+        if isinstance(choice, dict) and (finish := _locate_break(choice)):
             # The model has begun, so the request was valid and is billed, whichever code the error has.
-            reason = f"the answer was broken off with the finish reason {choice['finish_reason']!r}"
+            reason = f"the answer was broken off with the finish reason {finish!r}"
             return _BAD_GATEWAY, {"message": reason, "cause": choice.get("error")}
 
     error = body.get("error")
@@ -65,6 +65,15 @@ def _locate_failure(body: object) -> tuple[int, Mapping[str, Any]] | None:
     if not isinstance(error, dict):
         return _BAD_GATEWAY, {"message": str(error)}
     return _read_status(error), error
+
+
+def _locate_break(choice: Mapping[str, Any]) -> object:
+    """Return the choice's finish reason if it is that of half an answer, and otherwise None."""
+    reasons = [choice.get("finish_reason"), choice.get("native_finish_reason")]
+    if isinstance(fields := choice.get("provider_specific_fields"), Mapping):
+        # LiteLLM turns each reason that OpenAI doesn't have into `stop`, and keeps the model's own here.
+        reasons.append(fields.get("native_finish_reason"))
+    return next((reason for reason in reasons if reason in _BROKEN_OFF), None)
 
 
 def _read_status(error: Mapping[str, Any]) -> int:

@@ -12,6 +12,7 @@ from loom.worker.retry import ask_for_backoff, give_up, keep_whole
 
 _PASSING = frozenset({408, 409, 425, 429, 499})  # the statuses below 500 that a later attempt may not get
 _CUT_OFF = frozenset({408, 499})  # the model may have begun
+_PAYMENT_REQUIRED = 402
 _CAUSES_MAX = 5
 
 STATUSES = {"insufficient_quota": 403, "invalid_prompt": 400, "rate_limit_exceeded": 429, "server_error": 500}
@@ -59,6 +60,9 @@ class _Failure:
 
     @property
     def is_lasting(self) -> bool:
+        if self.status == _PAYMENT_REQUIRED and self.retry_after:
+            # OpenRouter says this while other requests have reserved the credit.
+            return False
         return self.status // 100 == 4 and self.status not in _PASSING
 
 
