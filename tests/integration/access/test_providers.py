@@ -29,7 +29,8 @@ class Door:
     """An event store with two audiences and further settings of access."""
 
     def __init__(self, folder, **access):
-        variables = {f"LOOM_ACCESS_{name}": value for name, value in {"AUDIENCE": "api, console,", **access}.items()}
+        access = {"AUDIENCE": "api, console,", "ID_CLAIM": "sub", **access}
+        variables = {f"LOOM_ACCESS_{name}": value for name, value in access.items()}
         settings = read_settings(EventStoreSettings, access_of(folder, Keys(folder)) | variables)
         self.store = MemoryEventStore()
         self.harness = Harness(Subject("m", self.store), "people")
@@ -132,3 +133,11 @@ def test_a_huge_setting_is_named(tmp_path, name, value):
     """There is no traceback."""
     with pytest.raises(SettingsError, match=f"LOOM_ACCESS_{name}"):
         Door(tmp_path, **{name: value})
+
+
+def test_several_audiences_need_a_choice_of_the_id_claim(tmp_path):
+    """With one audience, a person has one `sub`."""
+    with pytest.raises(ValueError, match=r"LOOM_ACCESS_ID_CLAIM.*approve their own request"):
+        Door(tmp_path, ID_CLAIM="")
+
+    assert Door(tmp_path, ID_CLAIM="", AUDIENCE="api")

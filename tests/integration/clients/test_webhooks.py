@@ -19,6 +19,7 @@ from loom.stores.memory import MemoryEventStore
 from loom_event_store.app import build_service
 from loom_event_store.settings import EventStoreSettings
 from loom_event_store.webhooks import pieces, route, signatures
+from loom_event_store.webhooks.settings import read_webhooks
 from loom_servicekit.access.gate import Gate
 from loom_servicekit.bus.in_process import InProcessBus
 from loom_servicekit.http.forms import split_form
@@ -319,3 +320,21 @@ def test_printed_settings_have_no_secret():
     settings = read(WEBHOOKS)
 
     assert [text for text in (SECRET, "testtest") if text in repr(settings) + repr(settings.webhooks)] == []
+
+
+def test_two_webhooks_only_share_a_secret_if_both_say_so():
+    """One of them may be in the middle of a rotation."""
+
+    def read(first="", second=""):
+        return read_webhooks(
+            f'a = {{provider = "github", workflow = "pay", secret = "hunter2"{first}}}\n'
+            f'b = {{provider = "github", workflow = "refund", secret = ["new", "hunter2"]{second}}}'
+        )
+
+    declared = ", shares_secret = true"
+    for options in ((), (declared,)):
+        with pytest.raises(ValueError, match="a and b have the same secret") as raised:
+            read(*options)
+        assert "hunter2" not in str(raised.value)
+
+    assert len(read(declared, declared)) == 2

@@ -77,6 +77,7 @@ WRONG = {
     "database.url.existingSecret=": "database.url.existingSecret is required",
     "kafka.clientCertificate.existingSecret=user": "kafka.clientCertificate needs TLS",
     "ingress.enabled=true": "ingress.host is required",
+    "ingress.enabled=true,ingress.host=loom.example.com": "ingress.tlsSecret is required",
     "jobs.createTopics=true": "jobs.createTopics needs kafka.bootstrap",
 }
 

@@ -16,7 +16,10 @@ from tests.long.chart.rendering import (
 )
 
 SERVICES = {"event-store", "supervisor", "timers", "retention"}
-ON = ("--set", "tls.existingSecret=own-tls,ingress.enabled=true,ingress.host=loom.example.com")
+ON = (
+    "--set",
+    "tls.existingSecret=own-tls,ingress.enabled=true,ingress.host=loom.example.com,ingress.withoutSecret=true",
+)
 
 
 def role_of(pod):
@@ -68,3 +71,15 @@ def test_without_the_value_nothing_speaks_https():
         text = yaml.safe_dump_all(render(LOOM, scenario("dev"), *options))
 
         assert not re.search(r"LOOM_TLS|HTTPS|https://loom-|appProtocol", text)
+
+
+def test_only_the_service_of_the_event_store_gets_its_annotations():
+    """Traefik reads them to reach the pods over TLS."""
+    objects = with_worker(*ON, "--set", "components.event-store.serviceAnnotations.scheme=https")
+
+    annotations = {
+        each["metadata"]["name"]: each["metadata"].get("annotations") for each in of_kind(objects, "Service")
+    }
+
+    assert annotations.pop("loom-event-store") == {"scheme": "https"}
+    assert not any(annotations.values())

@@ -1,5 +1,7 @@
 """Webhooks in the chart."""
 
+import tomllib
+
 import pytest
 
 from loom_event_store.webhooks.settings import read_webhooks
@@ -42,3 +44,12 @@ def test_an_incomplete_webhook_is_refused(values, message):
     """The event store wouldn't start."""
     with pytest.raises(NotRendered, match=message):
         template(LOOM, scenario("minimal"), "--set", values)
+
+
+def test_a_webhook_may_declare_that_it_shares_its_secret():
+    """The event store refuses two webhooks with one secret otherwise."""
+    objects = render(LOOM, scenario("minimal"), "--set", f"{PAYMENTS},{SECRET},webhooks.payments.sharesSecret=true")
+
+    (text,) = filter(None, (each["data"].get("LOOM_WEBHOOKS") for each in of_kind(objects, "ConfigMap")))
+
+    assert tomllib.loads(text)["payments"]["shares_secret"] is True

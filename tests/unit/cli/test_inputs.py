@@ -43,7 +43,7 @@ async def complete(shell, result, codec=None):
     await shell.end("o-1", "EXECUTION_COMPLETED", stored)
 
 
-@pytest.mark.parametrize("word", ['{"a": 1,}', "{'a': 1}", "{a:1}", "[1, 2", '"open', "'{\"a\": 1}'", "{“a”: 1}"])
+@pytest.mark.parametrize("word", ['{"a": 1,}', "{'a': 1}", "[1, 2", '"open', "'{\"a\": 1}'", "{“a”: 1}"])
 async def test_a_word_that_is_almost_json_is_sent_as_text_with_a_warning(shell, word):
     """The warning names the mistake."""
     started, sent = await shell("start", "order", word, "--id", "o-1"), await shell("send", "o-1", "paid", word)
@@ -52,6 +52,18 @@ async def test_a_word_that_is_almost_json_is_sent_as_text_with_a_warning(shell, 
     for result in (started, sent):
         assert result.exit == 0
         assert f"warning: {word} is sent as text, because it isn't valid JSON: " in result.err
+
+
+@pytest.mark.parametrize("word", ["{paid: false}", "{a:1}", "{name:", "[{a: 1}]", "[ada,bob]", "'{a: 1}'"])
+async def test_json_that_has_lost_its_quotes_is_refused(shell, word):
+    """PowerShell 5.1 removes them, and may split the word at a space. As a JSON string, such a text is sent."""
+    refused = await shell("start", "order", word, "--id", "o-1")
+    assert refused.exit == 2
+    assert "has lost its double quotes" in refused.err
+
+    await shell("start", "order", f'"{word}"', "--id", "o-1")
+
+    assert await read_input(shell) == [word]
 
 
 async def test_plain_words_are_sent_as_typed_and_without_a_warning(shell):

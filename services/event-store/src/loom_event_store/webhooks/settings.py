@@ -6,6 +6,7 @@ import re
 import tomllib
 from collections.abc import Iterator
 from dataclasses import dataclass, field
+from itertools import combinations
 from pathlib import Path
 from typing import Any
 
@@ -23,8 +24,8 @@ _FORMS = {
     "namespace": text_form(c.Start, "namespace"),
     "queue": text_form(c.Start, "queue"),
 }
-_DEFAULTS = {"namespace": "default", "queue": "default"}
-_MEMBERS = ("provider", *_FORMS, "secret", "secret_file")
+_DEFAULTS = {"namespace": "default", "queue": "default", "shares_secret": False}
+_MEMBERS = ("provider", *_FORMS, "secret", "secret_file", "shares_secret")
 _EXAMPLE = 'payments = {provider = "stripe", workflow = "settle", secret = "whsec_..."}'
 
 
@@ -38,6 +39,7 @@ class Webhook:
     workflow: str  # or name@version
     queue: str
     keys: tuple[Key, ...] = field(repr=False)
+    shares_secret: bool
 
 
 def read_webhooks(text: str) -> tuple[Webhook, ...]:
@@ -49,7 +51,15 @@ def read_webhooks(text: str) -> tuple[Webhook, ...]:
         raise ValueError(
             f"isn't valid TOML{where}: use the form {_EXAMPLE}, or put a file's path into LOOM_WEBHOOKS_FILE"
         ) from None
-    return tuple(_read_webhook(name, table) for name, table in tables.items())
+    webhooks = tuple(_read_webhook(name, table) for name, table in tables.items())
+    for one, other in combinations(webhooks, 2):
+        is_shared = one.provider is other.provider and any(key in other.keys for key in one.keys)
+        if is_shared and not (one.shares_secret and other.shares_secret):
+            raise ValueError(
+                f"{one.name} and {other.name} have the same secret, so a delivery for one is valid for the other: "
+                "give each its own secret, or set `shares_secret = true` in both"
+            )
+    return webhooks
 
 
 def _read_webhook(name: str, table: Any) -> Webhook:
@@ -71,6 +81,8 @@ def _read_table(name: str, table: dict[str, Any]) -> Webhook:
     for member, form in _FORMS.items():
         if not isinstance(table.get(member), str) or form.why_not(table[member]):
             raise ValueError(f"`{member}` {form.rule}")
+    if not isinstance(table["shares_secret"], bool):
+        raise ValueError("`shares_secret` must be true or false, without quotes")
     secrets = [*_list_secrets(table)]
     if not secrets or not all(secrets):
         raise ValueError("a secret is missing or empty: set `secret` or `secret_file`")
@@ -78,7 +90,8 @@ def _read_table(name: str, table: dict[str, Any]) -> Webhook:
         keys = tuple(map(provider.read_key, secrets))
     except ValueError as error:
         raise ValueError(f"each secret {error}") from None
-    return Webhook(name=name, provider=provider, keys=keys, **{member: table[member] for member in _FORMS})
+    target = {member: table[member] for member in _FORMS}
+    return Webhook(name=name, provider=provider, keys=keys, shares_secret=table["shares_secret"], **target)
 
 
 def _list_secrets(table: dict[str, Any]) -> Iterator[str]:

@@ -14,6 +14,13 @@ from loom_servicekit.access.claims import PersonalClaims, parse_group_scopes
 _HOW_TO_FIX = "set LOOM_ACCESS_KEYS to a file that `loom key create` wrote, or LOOM_ACCESS_JWKS for tokens"
 
 
+class _Unchosen(str):
+    """A default that differs from the same text in a variable."""
+
+
+_UNCHOSEN_CLAIM: str = _Unchosen("sub")
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AccessSettings:
     """The keys and tokens that a service accepts."""
@@ -26,8 +33,9 @@ class AccessSettings:
     """Issuer of the identity provider's tokens (`iss`)."""
     audience: str | None = None
     """Audience of the identity provider's tokens (`aud`), or several with commas between them."""
-    id_claim: str = "sub"
-    """Claim that is the same in all tokens of a person, such as `oid`. A token without the claim can't decide."""
+    id_claim: str = _UNCHOSEN_CLAIM
+    """Claim that is the same in all tokens of a person, such as `oid`. A token without the claim can't decide. With
+    several audiences, you must set it."""
     name_claim: str | None = None
     """Claim with a person's readable name, such as `email`."""
     groups_claim: str | None = None
@@ -42,6 +50,11 @@ class AccessSettings:
             raise ValueError("LOOM_ACCESS_JWKS: set LOOM_ACCESS_ISSUER and LOOM_ACCESS_AUDIENCE, too")
         if self.jwks and self.jwks.startswith("http://"):
             raise ValueError("LOOM_ACCESS_JWKS: use https:// or the path of a file")
+        if self.jwks and "," in (self.audience or "") and self.id_claim is _UNCHOSEN_CLAIM:
+            raise ValueError(
+                "LOOM_ACCESS_ID_CLAIM: some providers give a person another `sub` for each audience, who could then "
+                "approve their own request: name a claim that stays the same, such as `oid`, or else `sub`"
+            )
         if self.personal_claims.scopes and not self.groups_claim:
             raise ValueError("LOOM_ACCESS_GROUP_SCOPES: set LOOM_ACCESS_GROUPS_CLAIM, too")
 
