@@ -12,7 +12,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.questions import locate_question
 from loom.kernel.reruns import effects, rules
 from loom.testing.virtual_time import Deadlock
-from loom.worker.commands.commands import Command
+from loom.worker.commands.commands import StepCommand
 from loom.worker.replay import instance
 from loom.worker.replay.instance import WorkflowInstance
 from loom.worker.replay.reruns.earlier_outcomes import EarlierOutcomes
@@ -815,7 +815,7 @@ MUTANTS = {
         test_failed_try_asks_if_a_later_one_has_completed,
     ),
     "finds no key that has moved": (
-        Command,
+        StepCommand,
         "hides_arguments",
         True,
         lambda: test_step_under_a_new_patch_has_its_old_key("same", None),

@@ -96,5 +96,5 @@ def test_a_result_from_the_operator_owes_its_undo():
 
 
 def test_the_recorded_wait_is_needed():
-    with rewrite(Debts, "describe_start", " or step.is_once", ""), pytest.raises(AssertionError):
+    with rewrite(Debts, "describe_start", "and step.is_once", "and False"), pytest.raises(AssertionError):
         test_no_number_of_reruns_makes_a_doubt("terminate")

@@ -23,7 +23,7 @@ from loom.stores.memory import MemoryEventStore
 from loom.testing import Loom, run_virtually
 from loom.worker import jobs, steps
 from loom.worker.attempts.attempts import Attempts
-from loom.worker.commands.commands import Command
+from loom.worker.commands.commands import StepCommand
 from loom.worker.process import step_workflows
 from loom.worker.replay import arguments
 from loom.worker.run.owned_execution import OwnedExecution
@@ -619,7 +619,7 @@ MUTANTS = (
     (failures.describe_outcome, "OF_JOB in vars(error)", "False", FAILS),
     (tracebacks._describe_cause, "text == own", "False", FAILS),
     (Attempts._spares, "step._is_job", "False", FINISHES),
-    (Command.ends_execution, "self.future.cancelled()", "False", FINISHES),
+    (StepCommand.ends_execution, "self.future.cancelled()", "False", FINISHES),
     (jobs._make_function, "if defined.once:", "if False:", FINISHES),
 )
 

@@ -13,7 +13,7 @@ from loom.errors import MessageTimeout, StoreUnavailable
 from loom.flow import Limit
 from loom.kernel import calls as c
 from loom.kernel.store.pauses import WAKE_MS, put_off
-from loom.worker.commands.commands import Command
+from loom.worker.commands.commands import StepCommand
 from loom.worker.run import pause_list
 from loom.worker.run.held_steps import HeldSteps, check_attempt, locate_pause
 from loom.worker.run.starter import Starter
@@ -833,7 +833,7 @@ MUTANTS = {
         {"began_s": 495, "spans_s": [(0, 110, 500)], "extra_s": 5},
     ),
     "policies run on": (
-        Command.count_paused_ms,
+        StepCommand.count_paused_ms,
         "self.paused_at is None",
         "True",
         STAND_STILL,

@@ -7,7 +7,7 @@ import pytest
 
 import loom
 from loom.errors import IllegalTransition, RetryAfter
-from loom.worker.commands.commands import Command
+from loom.worker.commands.commands import StepCommand
 from loom.worker.replay import once
 from loom.worker.run import once as verdicts
 from tests.fixtures.mutants.rewriting import rewrite_in_place
@@ -221,7 +221,7 @@ async def test_a_transaction_that_an_older_log_does_not_show_gets_no_result_eith
         return await book()
 
     with pytest.MonkeyPatch.context() as older:
-        older.setattr(Command, "has_transaction", False)
+        older.setattr(StepCommand, "has_transaction", False)
         env.work(booking)
         execution = await env.client.start(booking.options(id="o"))
         await asyncio.sleep(120)
