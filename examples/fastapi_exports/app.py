@@ -9,7 +9,7 @@ Without Postgres, set neither variable, and run `loom dev app.py` instead of `lo
 """
 
 import os
-from collections.abc import AsyncIterator
+from collections.abc import AsyncGenerator
 from contextlib import asynccontextmanager
 from dataclasses import asdict
 from datetime import UTC, datetime, timedelta
@@ -56,7 +56,7 @@ def apologise(error: loom.ExecutionFailed, address: str, pages: int) -> None:
 def export(address: str, pages: int) -> list[str]:
     if pages < 1:
         raise loom.Fatal("there is nothing to export")
-    rendered = []
+    rendered: list[str] = []
     for page in range(1, pages + 1):
         loom.this_step().report(f"{page} of {pages}", replace=True)
         rendered.append(render(page))
@@ -74,7 +74,7 @@ client = loom.Client()  # in a test, it uses the test's Loom
 
 
 @asynccontextmanager
-async def close_client(app: FastAPI) -> AsyncIterator[None]:
+async def close_client(app: FastAPI) -> AsyncGenerator[None]:
     async with client:
         yield
 

@@ -53,7 +53,7 @@ def apologise(error: loom.ExecutionFailed, address: str, pages: int) -> None:
 def export(address: str, pages: int) -> list[str]:
     if pages < 1:
         raise loom.Fatal("there is nothing to export")
-    rendered = []
+    rendered: list[str] = []
     for page in range(1, pages + 1):
         loom.this_step().report(f"{page} of {pages}", replace=True)
         rendered.append(render(page))
