@@ -195,7 +195,7 @@ def test_a_setting_file_in_another_encoding_is_refused(tmp_path):
 
 @pytest.mark.parametrize("service", SETTINGS)
 def test_every_duration_of_a_service_accepts_units(service):
-    """Each default is given again with its unit, and as a bare number, which keeps its meaning."""
+    """Each default is given again with its unit, and as a bare number if its name has the unit."""
     cls = SETTINGS[service]
     defaults = variables_of(cls)
     names = [name for name in defaults if name.endswith(("_MS", "_DAYS")) or name.startswith("LOOM_KEEP_")]
@@ -205,12 +205,13 @@ def test_every_duration_of_a_service_accepts_units(service):
 
     assert names
     assert read_settings(cls, {"LOOM_DEV": "1", **with_units}) == cls(dev=True)
-    assert read_settings(cls, {"LOOM_DEV": "1", **{name: str(defaults[name]) for name in names}}) == cls(dev=True)
+    bare = {name: str(defaults[name]) for name in names if not name.startswith("LOOM_KEEP_")}
+    assert read_settings(cls, {"LOOM_DEV": "1", **bare}) == cls(dev=True)
 
 
-@pytest.mark.parametrize(("text", "ms"), [("30d", 2_592_000_000), ("1h30m", 5_400_000), ("1.5s", 1_500), ("30", 30)])
+@pytest.mark.parametrize(("text", "ms"), [("30d", 2_592_000_000), ("1h30m", 5_400_000), ("1.5s", 1_500), ("30ms", 30)])
 def test_retention_times_accept_units(text, ms):
-    """A bare number stays milliseconds."""
+    """These names have no unit, so the value needs one."""
     assert read_settings(RetentionSettings, {"LOOM_DEV": "1", "LOOM_KEEP_COMPLETED": text}).keep.completed == ms
 
 

@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from typing import Any
 
+from django.core.exceptions import ImproperlyConfigured
 from django.core.management.base import BaseCommand, CommandError
 from django.db import connections
 
@@ -98,11 +99,11 @@ def _prepare(name: str, given: Sequence[str]) -> list[str]:
     if name == "run":
         # Such a worker would leave the outbox's starts and messages waiting.
         raise CommandError("`loom run` doesn't relay the outbox: use `manage.py loomworker`")
-    os.environ["LOOM_NAMESPACE"] = project.read_namespace()
     os.environ[NEEDS_DJANGO] = sys.path[0]
     words = []
     if name != "dev":  # it makes the server that the project may lack
         os.environ["LOOM_URL"] = _require_loom()
+    os.environ["LOOM_NAMESPACE"] = project.read_namespace()
     if name == "migrate" and is_database(os.environ["LOOM_URL"]):
         words += ["--embedded", f"--database={os.environ['LOOM_URL']}"]
     if name in ("needs", "outbox", "receipts") and (database := project.locate_database()):
@@ -124,9 +125,10 @@ def _run(words: Sequence[str]) -> None:
 
 
 def _require_loom() -> str:
-    if (url := project.locate_loom()) is None:
-        raise CommandError(f"{project.NO_LOCATION}: {project.USE_DEV}")
-    return url
+    try:
+        return project.require_loom()
+    except ImproperlyConfigured as error:
+        raise CommandError(str(error)) from None
 
 
 def _require_modules(serves: Callable[[str], bool]) -> list[str]:

@@ -13,6 +13,7 @@ from loom_cli.exits import Exit
 from loom_cli.frame.arguments import declare_nothing, declare_server, duration
 from loom_cli.frame.command import Act, Command, Session
 from loom_cli.frame.output import TextBlock
+from loom_cli.loading.targets import load_codec
 
 
 def _declare_prune(parser: ArgumentParser) -> None:
@@ -41,7 +42,7 @@ async def _prune(args: Namespace, session: Session) -> Exit:
 
     try:
         async with make_pool(args.database, pooler="transaction", size=1) as pool, session.connect(args.url) as server:
-            client = Client(server.store, namespace=args.namespace)
+            client = Client(server.store, namespace=args.namespace, codec=load_codec(None, session.output.warn))
             pruned = await receipts.prune(pool, client, older_than=args.older_than / 1000, dry_run=args.dry_run)
     except FAULTS as error:
         raise Invalid(f"could not prune the table loom_receipts: {error}") from None

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import os
 from argparse import Action, ArgumentParser, Namespace, _StoreAction
 from collections.abc import Callable, Sequence
 from typing import Any, NoReturn
 
+from loom.client.environment import check_schema
+from loom.errors import Invalid
 from loom_cli.frame.acts import ActParsers
 from loom_cli.frame.command import Command
 from loom_cli.frame.help import ParagraphFormatter, describe
@@ -96,6 +99,11 @@ def parse_words(command: Command, words: Sequence[str], warn: Callable[[str], No
         # Scripts may override an earlier value on purpose, so this is no error. A value may have a password.
         if warn is not None and len(values) > 1:
             warn(f"{option} takes one value, so only the last one counts")
+    if "namespace" in parsed and "--namespace" not in parser.given and not os.environ.get("LOOM_NAMESPACE"):
+        try:
+            check_schema(getattr(parsed, "url", None) or "")
+        except ValueError as error:
+            raise Invalid(str(error)) from None
     return Namespace(**{name: _unmask(value) for name, value in vars(parsed).items()})
 
 

@@ -86,13 +86,18 @@ class Targets:
             workflows += self._choose_loaded(finder, loaded, {each.name for each in workflows})
         return tuple(dict.fromkeys(workflows)), tuple(dict.fromkeys(steps))
 
-    def find_codec(self, target: str) -> Codec:
-        """Return the codec that `module:name` names, or an instance if that is a class. Raises NoTarget."""
+    def find_codec(self, option: str | None) -> Codec | None:
+        """Return the codec that --codec or LOOM_CODEC names, or an instance if that is a class. Raises NoTarget."""
+        target = option or os.environ.get("LOOM_CODEC")
+        if not target:
+            return None
         location, name = split_target(target)
         with watch_variables(self._warn):
             found: Any = getattr(import_location(location, self._warn), name, None)
         if not (hasattr(found, "encode") and hasattr(found, "decode")):
-            raise NoTarget(f"--codec {target} is no object with `encode` and `decode`; use the form secure.py:codec")
+            raise NoTarget(
+                f"{_name_codec(option)} is no object with `encode` and `decode`; use the form secure.py:codec"
+            )
         codec: Codec = found() if isinstance(found, type) else found
         return codec
 
@@ -210,17 +215,23 @@ def _filter(workflows: Iterable[AnyWorkflow], name: str) -> list[AnyWorkflow]:
 
 def declare_codec(parser: ArgumentParser) -> None:
     """Add --codec."""
-    parser.add_argument("--codec", metavar="FILE:NAME", help="codec for all values, such as secure.py:codec")
+    parser.add_argument(
+        "--codec", metavar="FILE:NAME", help="codec for all values, such as secure.py:codec (default: LOOM_CODEC)"
+    )
 
 
-def load_codec(target: str | None, warn: Callable[[str], None]) -> Codec | None:
-    """Return the codec of --codec, if there is one. Raises Invalid."""
+def load_codec(option: str | None, warn: Callable[[str], None]) -> Codec | None:
+    """Return the codec of --codec or LOOM_CODEC, if there is one. Raises Invalid."""
     try:
-        return None if target is None else Targets(warn).find_codec(target)
+        return Targets(warn).find_codec(option)
     except NoTarget as error:
         raise Invalid(str(error)) from None
     except Exception as error:
-        raise Invalid(f"--codec {target} can't be imported: {error!r}") from None
+        raise Invalid(f"{_name_codec(option)} can't be imported: {error!r}") from None
+
+
+def _name_codec(option: str | None) -> str:
+    return f"--codec {option}" if option else f"LOOM_CODEC={os.environ['LOOM_CODEC']}"
 
 
 def format_file_error(error: BaseException) -> list[str]:

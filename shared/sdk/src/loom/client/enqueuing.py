@@ -113,12 +113,12 @@ def choose_destination() -> Destination:
         return of_workers.popitem()[1]
     if is_test:
         raise RuntimeError(IN_TEST)
-    return _open_default(os.environ.get("LOOM_URL"), os.environ.get("LOOM_NAMESPACE"))
+    return _open_default(*map(os.environ.get, ("LOOM_URL", "LOOM_NAMESPACE", "LOOM_CODEC")))
 
 
 @cache
-def _open_default(url: str | None, namespace: str | None) -> Destination:
-    """Return that of `loom.Client()`, which reads these two variables. All calls share its connections."""
+def _open_default(url: str | None, namespace: str | None, codec: str | None) -> Destination:
+    """Return that of `loom.Client()`, which reads these variables. All calls share its connections."""
     return ClientDestination(Client())
 
 

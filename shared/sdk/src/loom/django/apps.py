@@ -6,6 +6,7 @@ from pathlib import Path
 
 from django.apps import AppConfig, apps
 from django.core import checks
+from django.core.exceptions import ImproperlyConfigured
 
 from loom.django import project
 from loom.django.connections import StepConnections
@@ -28,7 +29,13 @@ class LoomConfig(AppConfig):  # type: ignore[misc]
 
 def _check_location(**_: object) -> list[checks.CheckMessage]:
     """Only warn, because tests and most commands need no Loom."""
-    return [] if project.locate_loom() else [checks.Warning(project.NO_LOCATION, hint=project.USE_DEV, id="loom.W001")]
+    if project.locate_loom() is None:
+        return [checks.Warning(project.NO_LOCATION, hint=project.USE_DEV, id="loom.W001")]
+    try:
+        project.require_loom()
+    except ImproperlyConfigured as error:
+        return [checks.Warning(str(error), id="loom.W001")]
+    return []
 
 
 def _check_jobs(**_: object) -> list[checks.CheckMessage]:

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import os
-from pkgutil import resolve_name
-from typing import Any
 from urllib.parse import quote, urlencode
 
 from django.conf import settings
+from django.core.exceptions import ImproperlyConfigured
 from django.db import connection
 from django.utils.module_loading import import_string
 
+from loom.client import environment
 from loom.client.values import Codec
 
 NO_LOCATION = "Loom has no place for its data, because the default database isn't Postgres and LOOM_URL isn't set"
@@ -32,9 +32,7 @@ def read_namespace() -> str:
 
 def load_codec() -> Codec | None:
     """Return the codec that LOOM_CODEC names as `module:name`, or an instance if that is a class."""
-    found: Any = resolve_name(name) if (name := read_setting("LOOM_CODEC")) else None
-    codec: Codec | None = found() if isinstance(found, type) else found
-    return codec
+    return environment.load_codec(read_setting("LOOM_CODEC"))
 
 
 def list_task_queues() -> set[str]:
@@ -50,6 +48,19 @@ def list_task_queues() -> set[str]:
 def locate_loom() -> str | None:
     """Return the URL of a server or of a database. None if the project has neither."""
     return read_setting("LOOM_URL") or locate_database()
+
+
+def require_loom() -> str:
+    """Return the URL of `locate_loom`. Raises ImproperlyConfigured if there is none, or if it needs a namespace."""
+    url = locate_loom()
+    if url is None:
+        raise ImproperlyConfigured(f"{NO_LOCATION}: {USE_DEV}")
+    if not read_setting("LOOM_NAMESPACE"):
+        try:
+            environment.check_schema(url)
+        except ValueError as error:
+            raise ImproperlyConfigured(str(error)) from None
+    return url
 
 
 def locate_database() -> str | None:

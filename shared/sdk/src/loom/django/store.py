@@ -7,8 +7,6 @@ import sys
 import threading
 from typing import TypeVar
 
-from django.core.exceptions import ImproperlyConfigured
-
 from loom import system
 from loom.client.database_store import DatabaseStore
 from loom.client.event_store import HttpEventStore
@@ -49,23 +47,17 @@ class ProjectStore:
     def _open_once(self) -> EventStore:
         with self._lock:
             if self._opened is None:
-                url = _require_url()
+                url = project.require_loom()
                 self._opened = DatabaseStore(url, creates=True) if is_database(url) else HttpEventStore(url)
             return self._opened
 
     def _embed_once(self) -> EventStore:
         with self._lock:
             if self._opened is None or isinstance(self._opened, DatabaseStore):
-                engine = embedded(_require_url())
+                engine = embedded(project.require_loom(), namespace=project.read_namespace())
                 engine.start()
                 self._opened = engine.client.store
             return self._opened
-
-
-def _require_url() -> str:
-    if (url := project.locate_loom()) is None:
-        raise ImproperlyConfigured(f"{project.NO_LOCATION}: {project.USE_DEV}")
-    return url
 
 
 def _is_testing() -> bool:

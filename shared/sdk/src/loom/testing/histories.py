@@ -8,6 +8,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+from loom.client.environment import load_codec
 from loom.client.values import Codec
 from loom.client.values.storage import INLINE_BYTES, Values
 from loom.errors import Invalid, NonDeterminism
@@ -57,6 +58,8 @@ def replay(path: str | os.PathLike[str], *workflows: Workflow[..., Any], codec: 
 def read_history(path: Path, codec: Codec | None) -> tuple[Head, tuple[Event, ...]]:
     """Return the head and the events of a recording, with decoded values. Raises ValueError if it isn't complete."""
     history = _read(path)
+    if codec is None:
+        codec = load_codec()
     return history.head, tuple(_read_values(event, history.head, codec) for event in merge_starts(history.events))
 
 

@@ -363,11 +363,8 @@ def test_a_checkpoint_that_looks_coded_stays_as_it_is():
     assert run(main) == [b"loom.coded\nx", b"loom.plain\nx"]
 
 
-@pytest.mark.parametrize(
-    ("url", "namespace"), [(None, "shop"), ("http://127.0.0.1:2", "default")], ids=["no url", "a url"]
-)
-async def test_a_client_without_a_url_reads_the_environment(url, namespace, monkeypatch):
-    """A program that names its server has never depended on LOOM_NAMESPACE."""
+async def test_a_client_without_a_url_reads_the_environment(monkeypatch):
+    """It finds the same Loom as the commands."""
     monkeypatch.setenv("LOOM_URL", "http://127.0.0.1:1")
     monkeypatch.setenv("LOOM_NAMESPACE", "shop")
     opened = []
@@ -375,4 +372,4 @@ async def test_a_client_without_a_url_reads_the_environment(url, namespace, monk
         "loom.client.executions.open_store", lambda url: (opened.append(url) or MemoryEventStore(), False)
     )
 
-    assert (loom.Client(url).namespace, opened) == (namespace, [url or "http://127.0.0.1:1"])
+    assert (loom.Client().namespace, opened) == ("shop", ["http://127.0.0.1:1"])

@@ -33,7 +33,7 @@ class Codec(Protocol):
     A codec covers inputs, results, messages, emitted events, reports, checkpoints and the `details` of errors. Names,
     statuses and the messages of errors are not converted, because operators need to read that text.
 
-    Pass the same codec to all workers and clients, and for `enqueue` call `loom.use_client(loom.Client(codec=codec))`.
+    Name the codec in `LOOM_CODEC`, as in `secure:codec`, or pass it to all workers and clients.
     Values that were written without a codec stay readable.
 
     If `encode` uses a random nonce, add a method `fingerprint(data) -> bytes` that returns a keyed hash, such as an

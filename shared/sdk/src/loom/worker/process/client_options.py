@@ -7,7 +7,8 @@ from collections.abc import Iterable
 from loom.buckets.opening import Location, open_large_values
 from loom.buckets.port import Bucket
 from loom.client.destinations import LoopDestination
-from loom.client.executions import UNCHOSEN, Client
+from loom.client.environment import UNCHOSEN, check_default_namespace, load_codec
+from loom.client.executions import Client
 from loom.client.values import Codec
 from loom.ids import Namespace
 from loom.stores.event_store import EventStore
@@ -22,6 +23,8 @@ def choose_namespaces(store: object, option: str | Iterable[str]) -> tuple[Names
 
 
 def _choose_namespace(store: object, option: str) -> Namespace:
+    if isinstance(store, str) and option is UNCHOSEN:
+        check_default_namespace(store)
     if not isinstance(store, Client) or store.namespace == "default":
         return Namespace("default" if option is UNCHOSEN else option)
     if option is not UNCHOSEN and option != store.namespace:
@@ -40,7 +43,9 @@ def choose_codec(store: object, option: Codec | None) -> Codec | None:
             f"the worker's codec is a {type(option).__name__}, but its client's is a {type(of_client).__name__}: "
             f"remove the worker's option, or pass the server's URL instead of the client"
         )
-    return of_client if option is None else option
+    if option is not None:
+        return option
+    return load_codec() if of_client is None else of_client
 
 
 def choose_bucket(store: object, option: Location | None) -> Bucket | None:
