@@ -90,7 +90,7 @@ SERVERS := $(if $(filter-out tests/unit tests/unit/%,$(TESTED)),.test-programs .
 test: $(SERVERS) $(DEV) $(if $(ARGS),,$(COMPILED)) ## Run the quick tests: unit, integration and conformance
 	$(call pytest,$(QUICK)) --variants quick
 
-test-system: .system-programs .kafka ## Run the slower tests: processes, a browser, earlier releases and exhaustive variants
+test-system: .system-programs .kafka .uwsgi ## Run the slower tests: processes, a browser, earlier releases and exhaustive variants
 	$(call pytest,$(SYSTEM)) --variants quick
 	$(if $(ARGS),,$(call pytest,$(EXHAUSTIVE)) --variants exhaustive)
 

@@ -35,6 +35,7 @@ PACKAGES = {
     "ip": {"apt-get": "iproute2", "dnf": "iproute"},
     "nft": {"apt-get": "nftables", "dnf": "nftables"},
     "wine": {"apt-get": "wine wine64"},
+    "cc": {"apt-get": "gcc libc6-dev python3-dev", "dnf": "gcc python3-devel", "brew": "gcc"},
     "ld": {"apt-get": "binutils", "dnf": "binutils"},
     "buildah": {"apt-get": "buildah runc mmdebstrap"},
 }

@@ -60,7 +60,7 @@ install = $(call require,$$($(1)))
 
 PROGRAMS := .postgres .pgbouncer .nginx .chromium .faketime .node .npm .curl .jq
 
-.PHONY: $(PROGRAMS) .stack .test-programs .system-programs .network-programs .wine .kafka .jaeger .helm
+.PHONY: $(PROGRAMS) .stack .test-programs .system-programs .network-programs .wine .kafka .uwsgi .jaeger .helm
 
 $(PROGRAMS): .%:
 	@$(call require,$*)
@@ -73,7 +73,7 @@ $(PROGRAMS): .%:
 	@$(call require,postgres pgbouncer kafka)
 
 .system-programs:
-	@$(call require,postgres pgbouncer kafka chromium nginx node pgpool)
+	@$(call require,postgres pgbouncer kafka chromium nginx node pgpool cc)
 
 .network-programs:
 	@$(call require,postgres kafka ip nft go)
@@ -85,6 +85,11 @@ $(PROGRAMS): .%:
 .kafka: $(DEV)
 	@$(call require,kafka)
 	@$(BIN)/python -m tests.fixtures.kafka_jars
+
+# uWSGI embeds the Python of .venv, so it is built once for that one, in the same cache.
+.uwsgi: $(DEV)
+	@$(call require,cc)
+	@$(BIN)/python -m tests.fixtures.uwsgi
 
 # Jaeger and Helm are built once from their Go modules. The programs stay in a cache outside the repository.
 GO_PROGRAMS := $(BIN)/python -m tests.fixtures.go_programs

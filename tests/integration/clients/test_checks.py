@@ -298,3 +298,42 @@ async def test_a_schedule_gets_bounds_in_its_zone_and_loses_them():
     assert (ended["status"], ended["upcoming"]) == ("ended", [])
     assert "s has ended" in ended["warning"]
     assert (endless["status"], endless["when"]) == ("active", "0 6 * * * (Asia/Tokyo)")
+
+
+async def test_a_start_by_name_needs_the_group_of_its_limit():
+    """Over REST and in the terminal. Each then follows the advice."""
+    export = loom.workflow(name="export", limits=loom.flow.Limit(running=1))(greet.function)
+
+    async with open_door(export) as http:
+        await await_schemas(http, 1)
+        refused = await http.post("/workflows/export", json=["Ada"])
+        code, _, said = await loom_command(http, "start", "export", "Ada")
+
+        assert refused.status_code == 400
+        assert "pass a `group`" in refused.text
+        assert code != 0
+        assert "pass --group" in said
+        assert (await http.get("/executions")).json()["items"] == []
+
+        assert (await http.post("/workflows/export?group=ada", json=["Ada"])).is_success
+        assert (await loom_command(http, "start", "export", "Ada", "--group", "ada"))[0] == 0
+
+
+async def test_rest_and_the_terminal_say_why_a_job_has_no_result():
+    """The job has returned something that Loom can't store."""
+
+    @loom.job
+    async def ping():
+        return object()
+
+    async with open_door(ping) as http:
+        await await_schemas(http, 1)
+        code, printed, said = await loom_command(http, "start", "ping", "--id", "p", "--wait")
+        document = (await http.get("/executions/p/result")).json()
+
+    assert code != 0
+    assert printed == ""
+    assert "Loom couldn't store what it returned" in said
+    assert document["status"] == "completed"
+    assert "result" not in document
+    assert "Loom couldn't store what it returned" in document["no_result"]

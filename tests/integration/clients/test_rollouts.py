@@ -19,7 +19,6 @@ from loom_conformance.waits import operator
 from loom_event_store.storage.schedules import schedule_row
 from tests.fixtures.front_door import open_door, url_of
 from tests.fixtures.mutants.rewriting import rewrite_in_place
-from tests.fixtures.served_store import run_worker
 from tests.fixtures.waiting import until
 
 GREET = {"namespace": "default", "queue": "default", "workflow": "greet"}
@@ -196,20 +195,15 @@ async def test_commands_for_many_executions_filter_by_version():
             assert (f"{id}.1" in printed, f"{id}.2" in printed) == (False, True), printed
 
 
-async def test_a_worker_names_the_schedule_that_has_left_its_code(caplog):
-    """Other workers may declare the schedules of other workflows. A stored schedule has no member that is new."""
+async def test_a_stored_schedule_has_no_member_that_is_new():
+    """An older store couldn't read it."""
 
     async def body(ctx): ...
 
-    old = [loom.workflow(name=name, schedule=loom.Every(86_400))(body) for name in ("a", "elsewhere", "greet")]
+    old = [loom.workflow(name="a", schedule=loom.Every(86_400))(body)]
     async with open_door() as http, loom.Client(url_of(http)) as client:
         items = tuple(list_declared(old, "default"))
         await client.store.ask(c.DeclareSchedules(namespace="default", items=items, running_ms=0))
-        await client.schedule("by-hand", loom.Every(86_400), greet, "Ada")
         shown = await client.store.ask(c.ReadSchedule(namespace="default", name="a"))
 
-        async with run_worker(url_of(http), [old[0], greet]):
-            await until(lambda: "`loom schedule delete greet`" in caplog.text)
-
-    assert caplog.text.count("keeps firing") == 1
     assert "follows_rollout" not in schedule_row(WriteSchedule(shown.schedule))["start"]

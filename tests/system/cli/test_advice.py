@@ -33,6 +33,9 @@ import time
 from pathlib import Path
 
 import loom
+from loom.worker.attempts import late_threads
+
+late_threads.OVERDUE_S = 1  # or the test would wait a minute for the late thread
 
 
 def book(entry):

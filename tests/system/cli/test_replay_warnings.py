@@ -37,7 +37,6 @@ CHANGES = {
     "refund(order_id) has become refund(order_id=<result>)": ("charge(order_id)", "charge(reference)"),
     "`dry_run` gets the values that were meant for `notify`": ("notify", "dry_run"),
     "with another version than invoice@2": ('"1"', '"2"'),
-    "`loom schedule delete report`": ("schedule=loom.Every(86_400)", ""),
     "a move from order@7 to order@6": ('"7"', '"6"'),
     "drops a part of the arguments: cart.cents": ("cents: int = 0", "pass"),
 }

@@ -1,4 +1,4 @@
-"""The hooks of the manual, with the real libraries, on a worker that has one thread or one process."""
+"""The manual's page about hooks, with the real libraries, on a worker that has one thread or one process."""
 
 import json
 import sys
@@ -67,36 +67,79 @@ async def main():
 if __name__ == "__main__":
     run_virtually(main)
 """
-NEIGHBOURS = """
-import asyncio
+LATE_IMPORT = """
+def act(name):
+    from models import act
+    return act(name)
+"""
+CUSTOMERS = """
+import contextlib, io, os, sys
+import loom
 from loom.testing import Loom, run_virtually
 
-@loom.job
-async def slow() -> int:
-    act("first")
-    await asyncio.sleep(2)
-    Session.commit()
-    return Session.scalar(sqlalchemy.text("SELECT count(*) FROM orders"))
+def export(customer: str) -> list:
+    found = [os.path.basename(os.getcwd()), os.environ.get("TENANT"), os.environ.get("QUIET")]
+    os.chdir(customer)
+    os.environ["TENANT"] = customer
+    os.environ["QUIET"] = "1"
+    with contextlib.redirect_stdout(io.StringIO()) as printed:
+        print(os.path.basename(os.getcwd()), os.environ["TENANT"], end="")
+    return [*found, printed.getvalue()]
 
-@loom.job
-async def idle() -> None: ...
+before = loom.job(export)
+after = loom.job(process=True)(export)
 
 async def main():
     async with Loom() as env:
-        env.work(slow, idle)
-        idle.options(delay=1).enqueue()
-        print(await env.client.result(slow.enqueue()))
+        worker = env.work(before)
+        await env.client.start(before.options(id="ada"), "ada")
+        await env.until("ada", "blocked")
+        await env.stop(worker)
+        env.work(after, processes=1)
+        await env.client.resume("ada")
+        print(await env.client.result("ada"))
+        print(await (await env.client.start(after, "bob")).result())
 
-run_virtually(main)
+if __name__ == "__main__":
+    run_virtually(main)
+"""
+LOCKS = """
+import threading
+import loom
+from loom.testing import Loom, run_virtually
+
+@loom.job(process=True)
+def plain():
+    print("sent", flush=True)
+    return threading.Lock()
+
+@loom.job(process=True)
+def typed() -> dict:
+    return {"lock": threading.Lock()}
+
+async def main():
+    async with Loom() as env:
+        env.work(plain, typed, processes=1)
+        await env.until((await env.client.start(plain)).id, "completed")
+        await env.until(id := (await env.client.start(typed)).id, "blocked")
+        print((await env.client.why(id)).sentence)
+
+if __name__ == "__main__":
+    run_virtually(main)
 """
 
 
-def run_jobs(folder, section, processes, *, has_hook=True):
-    """Run a job that fails, and then one that returns what it finds."""
-    (hook,) = list_blocks("docs/jobs/hooks.md", section)
-    (folder / "shop.py").write_text(SETUPS[section] + (hook if has_hook else "") + JOBS)
-    command = [sys.executable, "shop.py", str(processes)]
+def run_program(folder, source, *arguments):
+    """Run a program in this folder."""
+    (folder / "shop.py").write_text(source)
+    command = [sys.executable, "shop.py", *arguments]
     return forking.run(command, cwd=folder, env=environ(), capture_output=True, text=True, timeout=PATIENCE_S)
+
+
+def run_jobs(folder, section, processes):
+    """Run a job that fails, and then one that returns what it finds. Add the section's hook if it has one."""
+    hook = "".join(list_blocks("docs/jobs/hooks.md", section))
+    return run_program(folder, SETUPS[section] + hook + JOBS, str(processes))
 
 
 @pytest.mark.exhaustive(every=2)
@@ -109,24 +152,36 @@ def test_nothing_of_a_failed_job_reaches_the_next_job(tmp_path, section, process
     assert json.loads(done.stdout) == ["second"], done.stderr
 
 
-@pytest.mark.parametrize("section", ["SQLAlchemy", "Sentry"])
-def test_without_a_hook_the_next_job_finds_what_the_failed_job_has_left(tmp_path, section):
-    """Negative control."""
-    assert json.loads(run_jobs(tmp_path, section, 0, has_hook=False).stdout) == ["first", "second"]
+@pytest.mark.usefixtures("cold_starts")
+@pytest.mark.parametrize("processes", [0, 1])
+def test_a_job_that_imports_sqlalchemy_itself_has_its_own_session(tmp_path, processes):
+    """The worker has started without the library."""
+    (tmp_path / "models.py").write_text(SESSIONS)
+
+    done = run_program(tmp_path, LATE_IMPORT + JOBS, str(processes))
+
+    assert json.loads(done.stdout) == ["second"], done.stderr
 
 
-@pytest.mark.parametrize(("scope", "rows"), [("attempt", 1), ("thread", 0)])
-def test_the_end_of_an_async_job_leaves_the_session_of_another(tmp_path, scope, rows):
-    """The second case is a negative control, with a session for each thread."""
-    (hook,) = list_blocks("docs/jobs/hooks.md", "SQLAlchemy")
-    if scope == "thread":
-        hook = hook.replace("ATTEMPT.get() or ", "")
-    (tmp_path / "shop.py").write_text(SESSIONS + hook + NEIGHBOURS)
+def test_with_a_process_a_blocked_job_changes_its_directory_and_the_next_job_finds_none_of_it(tmp_path):
+    """This follows the advice of the block. A constant stays, because a library may set it only once."""
+    home = tmp_path / "home"
+    for customer in ("ada", "bob"):
+        (home / customer).mkdir(parents=True)
 
-    command = [sys.executable, "shop.py"]
-    done = forking.run(command, cwd=tmp_path, env=environ(), capture_output=True, timeout=PATIENCE_S)
+    done = run_program(home, CUSTOMERS)
 
-    assert int(done.stdout) == rows, done.stderr
+    first, second = done.stdout.splitlines()
+    assert first == "['home', None, None, 'ada ada']"
+    assert second == "['home', None, '1', 'bob bob']"
+
+
+def test_a_result_that_cannot_leave_its_process_repeats_no_job(tmp_path):
+    """Without an annotation the job completes. With one, an operator is asked for the result."""
+    done = run_program(tmp_path, LOCKS)
+
+    assert done.stdout.count("sent\n") == 1, done.stderr
+    assert "the step has run, but Loom can't store its result" in done.stdout
 
 
 @pytest.mark.parametrize("processes", [0, 1])

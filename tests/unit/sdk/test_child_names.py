@@ -104,14 +104,14 @@ async def test_find_gives_the_holder_between_two_of_its_runs(env):
 
 
 @virtually
-async def test_a_limit_in_code_covers_other_groups_and_misses_a_start_without_the_group(env):
+async def test_a_limit_in_code_covers_other_groups_and_misses_a_start_by_name_without_the_group(env):
     """The page warns of both."""
     page = read_page()
     env.work(page["deploy"], page["watch"])
 
     for id in ("a", "b"):
         await env.client.start(page["watch"].options(id=id, group="tenant"), "site")
-        await env.client.start(page["deploy"].options(tags=[NAME]), "web")
+        await env.client.start(loom.workflow_ref("deploy").options(tags=[NAME]), "web")
         await asyncio.sleep(10)
 
     assert (await env.client.get("b")).status == "pending"

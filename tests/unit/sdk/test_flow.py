@@ -92,12 +92,12 @@ async def test_a_client_overrides_a_limit_and_pauses_a_queue(env):
 
 @virtually
 async def test_a_worker_warns_once_that_limits_need_a_group(env, caplog):
-    """Nothing else would show that the limit has no effect."""
+    """A client can't check a start by name, and nothing else would show that the limit has no effect."""
     env.work(limited)
 
     executions = []
     for group in ("acme", None, None):
-        executions.append(await env.client.start(limited.options(group=group)))
+        executions.append(await env.client.start(loom.workflow_ref("limited").options(group=group)))
         await executions[-1].result()
 
     assert [text.split()[0] for text in caplog.messages if "has no group" in text] == [executions[1].id]

@@ -127,7 +127,7 @@ async def hang_threads(day: Day) -> None:
     await day.vendor.listen()
     ids = await day.start(2, workflows.threaded, day.vendor.port)
     async with day.healthy_orders(THREAD_S + SLACK_S):
-        await day.reach("failed", ids, 3 * THREAD_S)
+        await day.reach("failed", ids, 5 * THREAD_S)  # each retry waits until the last thread counts as hung
         await asyncio.sleep(SLACK_S)
     await day.expect_needs("failed")
 

@@ -446,6 +446,18 @@ async def a_stale_sender_starts_nothing(harness: Harness) -> None:
 
 
 @SUITE.case
+async def no_start_has_a_delay_that_uses_up_its_timeout(harness: Harness) -> None:
+    """The execution would never run. That goes for a start, a child and a start by a message."""
+    never = {"delay_ms": FAR_MS, "timeout_ms": FAR_MS}
+    parent = await harness.start_owned()
+
+    await check_refused(Invalid, harness.start(**never))
+    await check_refused(Invalid, harness.start(begins_at=await harness.now() + 2 * FAR_MS, timeout_ms=FAR_MS))
+    await check_refused(Invalid, parent.start_child("late", code_version="0", **never))
+    await check_refused(Invalid, harness.unknown_execution().send(chain="*", start=_start(harness, **never)))
+
+
+@SUITE.case
 async def a_start_by_a_message_can_have_a_delay_and_a_timeout(harness: Harness) -> None:
     """A start by a message accepts `delay_ms` and `timeout_ms`, as a normal start does."""
     receiver = harness.unknown_execution()

@@ -417,6 +417,23 @@ async def a_worker_of_an_older_version_declares_nothing(harness: Harness) -> Non
 
 
 @SUITE.case
+async def a_schedule_that_a_deploy_has_removed_is_held_until_it_is_declared_again(harness: Harness) -> None:
+    """That needs a poll for its workflow after the declaration has expired. It stays held if that worker stops."""
+    async with open_minutely(harness, is_set=False) as it:
+        await it.declare(1)
+        await _poll(harness, "0")
+        check_equal(await it.fire(6), "started", "the firing while the workers are down")
+        await _poll(harness, "0")
+
+        check_equal(await it.fire(), "held")
+        check_equal(getattr((await it.show()).trouble, "code", None), "schedule-undeclared")
+        check_equal(await it.fire(2 * 60), "held", "the firing after that worker has stopped")
+
+        await it.declare(1)
+        check_equal(await it.fire(), "skipped", "the firing beside the first execution, after a rollback")
+
+
+@SUITE.case
 async def a_schedule_that_was_set_by_hand_overrules_declarations(harness: Harness) -> None:
     """A declared one needs action once nobody declares it, and stays."""
     async with open_minutely(harness, is_set=False) as it:

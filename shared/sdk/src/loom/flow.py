@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from dataclasses import KW_ONLY, dataclass
 
 from loom.kernel.store.flow_control import EVERY_GROUP
@@ -15,7 +16,8 @@ class Limit:
         @loom.workflow(limits=[Limit(running=2), Limit("acme", running=10, weight=3)])
         async def export(ctx: loom.Context, file: str) -> None: ...
 
-    A limit counts all executions of the group in that queue, whatever their workflow.
+    A limit counts all executions of the group in that queue, whatever their workflow. If the workflow has `running`
+    or `open` for each group, and no `total`, Loom refuses to start it without a group.
 
     - `group`: the group, as in `options(group=...)`. The default, `*`, gives each group these limits
     - `running`: how many of the group's executions may have a worker at once
@@ -57,3 +59,19 @@ def read_limits(limits: object) -> tuple[Limit, ...]:
     if len({each.group for each in given}) < len(given):
         raise ValueError("a group has two limits: put its numbers into one, such as Limit(running=2, open=5)")
     return given
+
+
+def need_group(limits: Iterable[Limit]) -> bool:
+    """Return whether an execution without a group would escape these limits altogether."""
+    for limit in limits:
+        if limit.group == EVERY_GROUP:
+            return limit.total is None and (limit.running, limit.open) != (None, None)
+    return False
+
+
+def explain_missing_group(workflow: str) -> str:
+    """Return the refusal of a start without a group."""
+    return (
+        f"the limits of '{workflow}' apply to each group, but this start has none: pass a `group`, as in "
+        "options(group=customer), or limit the whole queue with Limit(total=...)"
+    )

@@ -8,6 +8,8 @@ from __future__ import annotations
 
 import asyncio
 import errno
+import os
+import sys
 import threading
 from collections.abc import Callable
 from concurrent.futures import Executor, Future, ThreadPoolExecutor
@@ -17,6 +19,10 @@ from typing import Any, ParamSpec, TypeVar
 
 REFUSAL = "can't start new thread"  # as Python words it
 ADVICE = "raise the limit on processes or memory, or lower the worker's concurrency"
+BEFORE_FORK = (
+    "Loom was called while uWSGI loads the application. uWSGI then forks without telling Python, and a new worker can "
+    "hang for ever: set `lazy-apps = true` in uWSGI's configuration, or make the call in a view or with @postfork"
+)
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -41,13 +47,31 @@ def start_thread(target: Callable[[], object], name: str) -> threading.Thread:
 
 
 def start_loop_thread(loop: asyncio.AbstractEventLoop, run: Callable[[], object], name: str) -> threading.Thread:
-    """Start the thread that will `run` a new loop. Raises NoThreadError, and then closes the loop."""
+    """Start the thread that will `run` a new loop.
+
+    Raises NoThreadError, or RuntimeError in a process that uWSGI will fork. The loop is then closed.
+    """
+    if _will_uwsgi_fork():
+        loop.close()
+        raise RuntimeError(BEFORE_FORK)
     guard_default_executor(loop)
     try:
         return start_thread(run, name)
     except NoThreadError:
         loop.close()
         raise
+
+
+def _will_uwsgi_fork() -> bool:
+    """Return whether uWSGI will fork this process without Python's hooks, perhaps while a thread has Python's lock."""
+    uwsgi: Any = sys.modules.get("uwsgi")
+    if not hasattr(uwsgi, "worker_id") or uwsgi.worker_id() or uwsgi.mule_id():
+        return False
+    if uwsgi.masterpid() not in (0, os.getpid()):  # such as a spooler
+        return False
+    if uwsgi.opt.get("py-call-uwsgi-fork-hooks") in (True, b"true", b"1", b"yes", b"on"):
+        return False
+    return bool(uwsgi.masterpid()) or uwsgi.numproc > 1
 
 
 class Threads(ThreadPoolExecutor):

@@ -1,7 +1,6 @@
 """Schedules with a start and an end, on virtual time, which begins on 14 November 2023."""
 
 import asyncio
-import logging
 import re
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta, timezone
@@ -13,7 +12,6 @@ from loom.kernel import calls as c
 from loom.kernel.schedules.cron import read_calendar
 from loom.kernel.schedules.firing_plans import plan_firing
 from loom.kernel.schedules.queries import show_schedule
-from loom.worker.process.schedules import warn_of_left_schedules
 from tests.fixtures.kernel.drivers import StoreHarness
 from tests.fixtures.paths import ROOT
 from tests.fixtures.sdk.scenes import DAY_S, run_in_loom
@@ -104,21 +102,6 @@ def test_deploys_move_and_remove_the_end_of_a_declared_schedule(is_job):
         return await list_days(env, "daily")
 
     assert run_in_loom(scenario) == [16, 17, 20, 21, 25, 26, 27, 28, 29]
-
-
-@pytest.mark.parametrize(("end_at", "is_warned"), [("2023-01-01", False), ("2024-01-01", True)])
-def test_a_worker_only_warns_of_a_removed_schedule_that_has_times_left(caplog, end_at, is_warned):
-    """An end in the past is no error, because its code stays deployed."""
-
-    async def scenario(env):
-        env.work(loom.workflow(schedule=loom.Every(DAY_S, end_at=end_at))(report.function))
-        await asyncio.sleep(1)
-        await warn_of_left_schedules(env.memory, env.client.namespace, "default", [report])
-        return (await env.client.get_schedule("report")).has_ended
-
-    with caplog.at_level(logging.WARNING):
-        assert run_in_loom(scenario) != is_warned
-    assert ("keeps firing" in caplog.text) == is_warned
 
 
 def test_a_later_end_keeps_more_waiting_times_than_could_be_compared():

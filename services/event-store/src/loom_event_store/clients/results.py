@@ -8,14 +8,16 @@ from typing import Any
 
 from starlette.responses import Response
 
+from loom.client.values.converter import decode_note
 from loom.client.values.failures import read_failure
+from loom.client.values.missing import why_missing
 from loom.client.values.storage import CODED
 from loom.errors import Gone
 from loom.ids import Chain, ExecutionId, Incarnation
 from loom.kernel import calls as c
 from loom.kernel.model.events import Event
 from loom.kernel.model.heads import Status
-from loom.kernel.model.raw_json import RawJson
+from loom.kernel.model.raw_json import NULL, RawJson
 from loom.kernel.rules.fence import require_not_deleted
 from loom.kernel.store.validation import NumberForm
 from loom.stores.event_store import is_enough
@@ -91,6 +93,8 @@ async def describe_end(backend: Backend, request: ClientRequest, execution_id: s
     status = Status(end.kind.removeprefix("EXECUTION_").lower())
     document: dict[str, object] = {"id": execution_id, "status": status}
     if status is Status.COMPLETED:
+        if end.payload == NULL and (why := why_missing(None, decode_note(end.types))):
+            return document | {"no_result": why}
         return document | await show_value(backend, request, "result", end.payload)
     if status is Status.CONTINUED:
         return document
@@ -126,6 +130,7 @@ SCHEMAS = {
             "id": ID,
             "status": describe_text("`completed`, `failed` or `cancelled`. `continued` for the id of an earlier run."),
             "result": {"description": "What the workflow has returned, if it has completed."},
+            "no_result": describe_text("Instead of `result`: why Loom couldn't store what a job has returned."),
             "failure": {**refer_to("ResultFailure"), "description": "The cause, if it has failed or was cancelled."},
             "warning": _WARNING,
             "coded": {

@@ -36,7 +36,13 @@ from loom.kernel.rules.children import describe_parent, encode_child_started
 from loom.kernel.rules.local_children import describe_claim
 from loom.kernel.rules.resume import build_claimed
 from loom.kernel.rules.sizes import size_of
-from loom.kernel.rules.start import choose_caller, encode_by_name, encode_sent_version, encode_trace_length
+from loom.kernel.rules.start import (
+    choose_caller,
+    encode_by_name,
+    encode_sent_version,
+    encode_trace_length,
+    outlasts_timeout,
+)
 from loom.kernel.rules.tags import encode_tags
 from loom.kernel.store.digests import child_id, digest_of, digest_of_input, grant_hash
 from loom.tracing import current, current_length
@@ -153,6 +159,8 @@ def prepare_start(
     if not coverage.START.covers(call) or call.if_exists not in ("raise", "return"):
         return None
     if len(call.tags) > limits.meta_tags or not _is_inline(call.input, call.types, limits):
+        return None
+    if outlasts_timeout(call.delay_ms, call.timeout_ms):
         return None
     described = {"workflow": call.workflow, "code_version": code_version, "queue": call.queue}
     incarnation = incarnations.take()
@@ -274,6 +282,7 @@ def _are_startable(children: list[c.StartChild], limits: Limits) -> bool:
     return len(keys) == len(batches) == len(children) in range(1, limits.append_events + 1) and all(
         child.code_version is not None
         and len(child.tags) <= limits.meta_tags
+        and not outlasts_timeout(child.delay_ms, child.timeout_ms)
         and _is_inline(child.input, child.types, limits)
         for child in children
     )

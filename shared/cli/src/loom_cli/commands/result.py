@@ -13,8 +13,10 @@ from loom.client.event_logs import read_other_run
 from loom.client.http.transport import Unreachable
 from loom.client.step_search import search_log
 from loom.client.values import Codec
+from loom.client.values.converter import decode_note
+from loom.client.values.missing import why_missing
 from loom.client.values.storage import Values
-from loom.errors import Contended, Gone, LoomError, Shredded, UnsupportedValue
+from loom.errors import Contended, Gone, Invalid, LoomError, Shredded, UnsupportedValue
 from loom.ids import Chain, ExecutionId, Incarnation, Sequence
 from loom.ids import Namespace as NamespaceName
 from loom.kernel import calls as c
@@ -116,12 +118,15 @@ async def _read_outcome(result: WaitResult, values: Values, output: Output) -> R
     if result.last_event is None or not (output.json or result.head.status is Status.COMPLETED):
         return result.payload
     try:
-        return (await values.read_event(result.last_event)).payload
+        event = await values.read_event(result.last_event)
     except (LoomError, Shredded, UnsupportedValue):
         raise
     except Exception as error:  # a codec may raise anything
         output.warn(f"the result is printed as it is stored; pass its worker's codec as --codec FILE:NAME ({error})")
         return result.payload
+    if event.payload == NULL and (why := why_missing(None, decode_note(event.types))):
+        raise Invalid(why)
+    return event.payload
 
 
 def _print_end(output: Output, result: WaitResult, outcome: RawJson, traceback: str, labels: dict[str, str]) -> None:

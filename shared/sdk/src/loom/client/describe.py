@@ -8,7 +8,7 @@ from typing import Any
 from loom.client.values.converter import Converter
 from loom.client.values.storage import Values
 from loom.kernel import calls as c
-from loom.kernel.model.raw_json import NULL, RawJson
+from loom.kernel.model.raw_json import RawJson
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -38,7 +38,9 @@ async def read_description(found: c.ExecutionDescription, values: Values, conver
         progress = converter.unpack(found.progress.parse(), None, Any, f"the status of {id}")
 
     result = None
-    if found.result is not None and found.result != NULL:  # a result that couldn't be stored is null, too
-        types = None if found.types is None else await values.read(found.types)
-        result = converter.unpack((await values.read(found.result)).parse(), types, Any, f"the result of {id}")
+    if found.result is not None:
+        form = (await values.read(found.result)).parse()
+        if form is not None:  # a result that couldn't be stored is null, too, and must not break a status page
+            types = None if found.types is None else await values.read(found.types)
+            result = converter.unpack(form, types, Any, f"the result of {id}")
     return Description(state=found.state, progress=progress, error=found.error, attempt=found.attempt, result=result)

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 from typing import ClassVar, Protocol, TypeVar
 
 from loom.buckets.port import Bucket
 from loom.client.outgoing import Outgoing
 from loom.client.running_test import is_in_test
+from loom.client.turns import Turns
 from loom.client.values import Codec
 from loom.client.values.converter import Converter
 from loom.client.values.storage import Values
@@ -55,6 +57,7 @@ class Linked:
     ) -> None:
         self.codec = codec
         self.large_values = large_values
+        self._turns = Turns()
         self._converter = Converter(has_codec=codec is not None, warns=False)
         self._has_own_url = has_own_url
         self._has_own_namespace = has_own_namespace
@@ -99,7 +102,7 @@ class Linked:
         return self._make_link(_OF_TEST, namespace, of_test.client.large_values)
 
     def _make_link(self, store: EventStore, namespace: Namespace, bucket: Bucket | None) -> _Link:
-        values = Values(store.ask, namespace, self.codec, bucket=bucket)
+        values = Values(partial(self._turns.ask, store), namespace, self.codec, bucket=bucket)
         outgoing = Outgoing(namespace, self._converter, values)
         return _Link(store=store, namespace=namespace, values=values, outgoing=outgoing)
 

@@ -28,6 +28,7 @@ class PackedStart(WorkflowRef[..., Any]):
             # The caller only gets an id, so it won't run an execution without a queue itself.
             self.chosen["queue"] = DEFAULT_QUEUE
         workflow.check_arguments(args, kwargs, "the")
+        workflow._check_group()
         converter = Converter(has_codec=has_codec, warns=False)
         self._input = workflow.pack_input(workflow.arrange_input(args, kwargs), converter, kwargs)
 

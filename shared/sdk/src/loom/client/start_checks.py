@@ -7,12 +7,13 @@ from dataclasses import dataclass, replace
 from difflib import get_close_matches
 
 from loom.client.values.storage import Asker
-from loom.errors import LoomError, UnfitArguments, UnknownWorkflow
+from loom.errors import Invalid, LoomError, UnfitArguments, UnknownWorkflow
+from loom.flow import explain_missing_group
 from loom.ids import ExecutionId, Namespace, WorkflowKey
 from loom.kernel import calls as c
 from loom.kernel.explain.queries import POLL_SEEN_MS
 from loom.kernel.model.heads import DEFAULT_QUEUE
-from loom.kernel.store.argument_check import check_arguments, format_parameters, split_input
+from loom.kernel.store.argument_check import NEEDS_GROUP, check_arguments, format_parameters, split_input
 from loom.kernel.store.digests import is_in_share
 from loom.kernel.store.job_queues import choose_queue, leaves_queue_open
 from loom.stores.event_store import iterate_pages
@@ -57,7 +58,7 @@ async def doubt_schedule(
     ask: Asker, start: c.StartIfAbsent, namespace: Namespace, *, is_typed: bool = False
 ) -> Doubt | None:
     """Check the start that each time of a schedule makes, as `locate_doubt` does."""
-    members = {name: getattr(start, name) for name in ("workflow", "code_version", "queue", "input")}
+    members = {name: getattr(start, name) for name in ("workflow", "code_version", "queue", "input", "group")}
     like = c.Start(namespace=namespace, execution_id=_ANY_ID, batch_id="any", **members)
     return await locate_doubt(ask, like, is_typed=is_typed)
 
@@ -71,10 +72,12 @@ def _list_drawn(known: Sequence[c.KnownWorkflow], id: ExecutionId) -> Sequence[c
 
 
 def _doubt_arguments(known: c.KnownWorkflow, start: c.Start, *, is_typed: bool) -> Doubt | None:
-    """Return the doubt if the input doesn't fit the workflow's schema."""
+    """Return the doubt if the start doesn't fit the workflow's schema."""
     if known.input_schema is None:
         return None
     schema = known.input_schema.parse()
+    if start.group is None and isinstance(schema, dict) and schema.get(NEEDS_GROUP):
+        return Doubt(explain_missing_group(known.workflow), Invalid)
     form = start.input.parse()
     faults, warnings = check_arguments(schema, *split_input(form), is_typed=is_typed)
     if not faults:

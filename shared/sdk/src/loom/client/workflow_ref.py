@@ -12,6 +12,7 @@ from loom.client.tags import read_tags
 from loom.client.values.annotations import read_signature
 from loom.client.values.converter import Converter, Packed
 from loom.clock import Duration, ms_left, read_time
+from loom.flow import explain_missing_group
 from loom.kernel.calls import StartIfAbsent
 from loom.kernel.store.validation import GROUP, PRIORITY
 from loom.misuse import misuse
@@ -82,7 +83,8 @@ class WorkflowRef(Generic[P, R]):
         - `queue`: where workers look for the execution. A child's default is the parent's queue
         - `delay`: how long to wait before the execution begins, in seconds or as a timedelta. Or the time at which it
           begins, as a datetime with a time zone. A time in the past means at once
-        - `timeout`: how long the execution may take, in seconds or as a timedelta
+        - `timeout`: how long the execution may take, in seconds or as a timedelta. It includes the `delay`, and Loom
+          refuses a start whose timeout isn't longer than that
         - `key`: an idempotency key for the start. A second start with the same key returns the first execution
         - `group`: the execution's group, for example a tenant. The groups of a queue take turns, and may have limits
         - `priority`: from -100 to 100, by default 0. Higher priorities go first. Children inherit group and priority
@@ -167,6 +169,14 @@ class WorkflowRef(Generic[P, R]):
         if self._queue is not None:
             return {**self.chosen, "queue": self._queue}
         return self.chosen
+
+    def _needs_group(self) -> bool:
+        """Return whether the workflow's limits would have no effect on an execution without a group."""
+        return False
+
+    def _check_group(self) -> None:
+        if self.chosen.get("group") is None and self._needs_group():
+            raise misuse(explain_missing_group(self.name))
 
     def arrange_input(self, args: Sequence[Any], kwargs: dict[str, Any]) -> list[Any] | dict[str, Any]:
         """Return the arguments as a list or as a dict.

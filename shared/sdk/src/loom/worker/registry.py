@@ -19,7 +19,7 @@ from pydantic import BaseModel
 from loom.client.timings import Cron, Every, read_timing
 from loom.client.values.annotations import read_annotation, read_result_type, read_signature
 from loom.client.workflow_ref import WorkflowRef, explain_method
-from loom.flow import Limit, read_limits
+from loom.flow import Limit, need_group, read_limits
 from loom.ids import WorkflowKey
 from loom.worker.event_loop.loop import WorkflowLoop
 from loom.worker.mistakes.findings import warn
@@ -97,6 +97,9 @@ class Workflow(WorkflowRef[P, R]):
     def result_type(self) -> Any:
         """The function's return annotation, or Any if the function has no annotation."""
         return read_result_type(self.function)
+
+    def _needs_group(self) -> bool:
+        return need_group(self.limits)
 
     def _needs_process(self) -> bool:
         """Return whether each execution runs a step in a process, although the workflow is no job."""

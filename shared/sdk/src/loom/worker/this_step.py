@@ -28,7 +28,9 @@ from loom.worker.step_calls.spending import Amount, Spending, read_amounts
 
 if TYPE_CHECKING:
     from loom.client.destinations import Destination
+    from loom.worker.step_calls.process_state import ProcessGuard
     from loom.worker.step_calls.result_waits import ResultWaits
+    from loom.worker.step_calls.sessions import Sessions
     from loom.worker.step_calls.step_logs import AttemptLines
 
 Ending = Literal["cancel", "detached", "timeout"]
@@ -49,7 +51,7 @@ class ThisStep:
     - `fence`: the fence token, which grows each time another worker takes over. Store the token with the step's writes
       to your own database. Reject writes with a smaller token, which come from a worker that has lost the execution
     - `checkpoint`: bytes that the step saves for the next attempt, see `Checkpoint`
-    - `deadline`: the time in UTC at which the step's timeout ends the attempt, or None without a timeout
+    - `deadline`: the time in UTC at which the step's timeout passes, or None without a timeout
     - `scheduled_at`: the time at which the schedule meant this execution to begin, in the schedule's zone, even after a
       late start or a retry. None without a schedule
     """
@@ -68,6 +70,8 @@ class ThisStep:
     _lines: AttemptLines | None = field(default=None, repr=False)  # shared with the steps that this one calls
     _destination: Destination | None = field(default=None, repr=False)  # of `enqueue`; None outside a worker
     _result_waits: ResultWaits | None = field(default=None, repr=False)  # None outside a worker
+    _sessions: Sessions | None = field(default=None, repr=False)  # of SQLAlchemy; None outside a worker
+    _process_guard: ProcessGuard | None = field(default=None, repr=False)  # None if the step may change its process
     _awaited: list[str] = field(default_factory=list, repr=False)  # ids; shared with the steps that this one calls
     _given: list[Any] = field(default_factory=list, repr=False)  # the function and its arguments, once it is called
     _read_times: ReadTimes | None = field(default=None, repr=False)  # None outside a worker
@@ -104,6 +108,7 @@ class ThisStep:
         The reason is `cancel` (the workflow no longer needs the result), `detached` (the worker is stopping, or no
         longer owns the execution) or `timeout`, also after a missed heartbeat. Check `ending` regularly in long sync
         steps: Loom can't interrupt a thread. Async steps and those with `process=True` get a CancelledError as well.
+        If a step has seen `timeout` here and then returns, the attempt still fails, because its result may be partial.
         """
         endings = self._endings[:1]  # in one read, because the worker may take `detached` back meanwhile
         self._seen_endings.update(endings)
@@ -159,6 +164,13 @@ class ThisStep:
     def end(self, reason: Ending) -> None:
         """Set `ending`, for the worker. Only the first call has an effect."""
         self._endings.append(reason)
+
+    def _withdraw(self, reason: Ending) -> None:
+        self._endings[:] = [ending for ending in self._endings if ending != reason]
+
+    def _close_sessions(self) -> None:
+        if self._sessions is not None:
+            self._sessions.close()
 
     def _warn_of_start(self, workflow: str) -> None:
         if self._may_repeat:

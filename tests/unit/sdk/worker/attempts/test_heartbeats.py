@@ -187,12 +187,12 @@ class Hang:
         self._loop.call_soon_threadsafe(self._has_ended.set)
         return None
 
-    async def miss_heartbeat(self):
-        """Let a minute pass, which a virtual loop doesn't skip while it waits for a thread."""
+    async def miss_heartbeat(self, seconds=120):
+        """Let the heartbeat and the extra minute pass. A virtual loop skips no time while it waits for a thread."""
         await self._has_begun.wait()
-        for _ in range(122):
-            self._loop._jumping.now_s += 0.5
-            for _ in range(20):
+        for _ in range(25 * (seconds + 1)):
+            self._loop._jumping.now_s += 0.04  # a longer jump would count as a blocked loop
+            for _ in range(4):
                 await asyncio.sleep(0)
 
     async def wake(self):
@@ -230,8 +230,8 @@ async def test_why_and_the_needs_name_a_hung_thread_until_its_step_has_ended(env
 
         why, needs = await env.client.why("w"), await list_needs(env)
 
-        place = f"thread keeps a place in the worker {worker.owner}"
-        assert why.sentence.startswith("w has a hung step: 0/train/0 has neither reported nor saved a check")
+        place = f"thread still runs in the worker {worker.owner}"
+        assert why.sentence.startswith("w has a hung step: an attempt at 0/train/0 ended ")
         assert why.sentence.endswith(f"the step's {place}.")
         assert needs == (
             [f"1 execution has a hung step, whose {place}: restart that worker"],
@@ -246,7 +246,7 @@ async def test_the_error_of_the_last_attempt_names_the_hung_thread(env):
     with hanging(finish) as hang:
         env.work(job := make_job(hang.train, retry=None), concurrency=1)
         await env.client.start(job.options(id="w"))
-        await hang.miss_heartbeat()
+        await hang.miss_heartbeat(seconds=60)
 
         await env.until("w", "failed")
 

@@ -36,7 +36,7 @@ def cancel_campaign(crowd, *, depth=1, is_shielded=False):
         for _ in range(MAILS):
             await mail(sender)
 
-    @loom.workflow(limits=[Limit(running=3)])
+    @loom.workflow(limits=[Limit(running=3)] if crowd == "slots" else [])
     async def campaign(ctx):
         children = asyncio.gather(*(ctx.run_child(send, sender, depth) for sender in "abc"))
         try:

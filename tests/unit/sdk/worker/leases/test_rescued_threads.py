@@ -136,7 +136,9 @@ def test_a_thread_that_has_got_an_error_from_its_checkpoint_runs_again(seconds):
 @pytest.mark.parametrize("limit", ["timeout", "heartbeat"])
 @pytest.mark.parametrize("seconds", [65, 150])
 def test_a_limit_counts_from_the_beginning_of_the_thread(limit, seconds):
-    assert play(after(seconds + 5), **{limit: seconds}) == TWICE
+    """So does the minute that a late thread gets."""
+    assert play(after(seconds + 55), **{limit: seconds}) == ONCE
+    assert play(after(seconds + 65), **{limit: seconds}) == TWICE
 
 
 def test_reports_keep_a_thread_alive():
@@ -235,7 +237,7 @@ MUTANTS = {
         partial(test_a_thread_that_has_got_an_error_from_its_checkpoint_runs_again, 70),
     ),
     "the thread stays detached": (
-        partial(rewrite, Attempts, "take_over", 'ending != "detached"', "True"),
+        partial(rewrite, Attempts, "take_over", 'running.view._withdraw("detached")', "pass"),
         test_a_thread_gets_no_ending_once_the_worker_has_its_execution_again,
     ),
     "no cancel reaches the thread": (

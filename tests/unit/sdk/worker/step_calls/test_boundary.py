@@ -20,10 +20,9 @@ from loom.client.values.iterators import read_iterators
 from loom.stores.memory import MemoryEventStore
 from loom.worker import retry
 from loom.worker.attempts import attempts
-from loom.worker.step_calls.functions import submit_alone
-from loom.worker.this_step import enter_call
 from tests.fixtures.mutants.rewriting import rewrite, rewrite_in_place
 from tests.fixtures.sdk.bank import PATIENT, Bank, End, cancel_after, do, pay, play, refund
+from tests.fixtures.sdk.virtually import virtually
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,15 +65,17 @@ def test_a_generator_runs_in_the_thread_of_its_attempt(shape):
     assert play(order) == End("completed", ["[1, 2]"])
 
 
-async def test_a_generator_has_the_timeout_of_its_step():
+@virtually
+async def test_a_generator_has_the_timeout_of_its_step(env):
     release = threading.Event()
 
-    @loom.step(timeout=0.05, retry=None)
+    @loom.job(timeout=0.05, retry=None)
     def rows():
         yield release.wait(10)
 
-    with pytest.raises(TimeoutError, match="took more than 50 ms"):
-        await attempts.run_attempt(rows, (), {}, enter_call("rows", None, (), {}), submit_alone)
+    env.work(rows)
+    with pytest.raises(loom.ExecutionFailed, match="took more than 50 ms"):
+        await (await env.client.start(rows)).result()
     release.set()
 
 

@@ -70,7 +70,11 @@ def start_worker(env, **options):
 
 @pytest.mark.parametrize(
     "jobs",
-    [(2, job, 1_000, {"timeout": 5}), (10, job, 1_000, {"heartbeat": 5, "retry": None}), (10, impatient)],
+    [
+        (10, job, 1_000, {"timeout": 5, "retry": None}),
+        (10, job, 1_000, {"heartbeat": 5, "retry": None}),
+        (10, impatient),
+    ],
     ids=["timeout", "heartbeat", "ctx.timeout"],
 )
 @on_loom
@@ -96,7 +100,7 @@ async def test_a_chosen_concurrency_stays_exact_and_the_stuck_worker_is_listed(e
     assert world.effects == ["begun"] * 10
     assert worker.why_unready == "hung threads take all places"
     assert list(await read_needs(env)) == ["hung", "no-worker"]
-    assert "an attempt at 0/hang/0 ended 3m15s ago" in await read_why(env, jobs[0])
+    assert "an attempt at 0/hang/0 ended 2m15s ago" in await read_why(env, jobs[0])
 
     await asyncio.sleep(105)
     assert await list_statuses(env, orders) == {"completed"}

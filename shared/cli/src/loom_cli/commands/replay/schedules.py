@@ -9,8 +9,6 @@ from loom.client.values import Codec
 from loom.client.values.converter import Packed
 from loom.ids import Namespace, WorkflowKey
 from loom.kernel import calls as c
-from loom.kernel.schedules.rows import is_active
-from loom.kernel.schedules.text import format_left_behind
 from loom.stores.event_store import EventStore
 from loom_cli.commands.replay.child import Code
 from loom_cli.commands.replay.processes import Replayer
@@ -27,14 +25,12 @@ async def list_unfit_schedules(
     code: Code,
     codec: Codec | None,
 ) -> AsyncIterator[str]:
-    """Yield a warning for each schedule that has left the code, or whose arguments would lose their meaning."""
+    """Yield a warning for each schedule whose arguments would lose their meaning."""
     workflows = code.workflows
     async for schedule in _list_schedules(store, namespace):
         name, version = schedule.start.workflow, schedule.start.code_version
         if queue not in (None, schedule.start.queue):
             continue
-        if schedule.declared_until is not None and is_active(schedule) and name not in code.scheduled:
-            yield format_left_behind(schedule.name)
         workflow = locate_highest(name, workflows) if version is None else str(WorkflowKey(name, version))
         if workflow is None or workflow not in workflows:
             continue

@@ -159,14 +159,21 @@ def explain_trouble(schedule: c.ScheduleState, last_status: str | None, now: Ins
     if schedule.look_at is not None and schedule.look_at + LATE_MS < now:
         late = show_duration(now - schedule.look_at)
         return _trouble("late", f"is {late} late: check that the timers service runs and keeps up", schedule.look_at)
+    is_undeclared = is_active(schedule) and schedule.declared_until is not None and schedule.declared_until < now
+    if is_undeclared and schedule.held_since is not None:
+        return _explain_undeclared(schedule, "is held, because no worker declares it")
     if held := _explain_hold(schedule, last_status, now):
         return held
     if lag := _explain_lag(schedule, last_status, now):
         return lag
-    if is_active(schedule) and schedule.declared_until is not None and schedule.declared_until < now:
-        text = "still fires, but no worker declares it: start a worker that does, or delete it"
-        return _trouble("undeclared", text, schedule.declared_until)
+    if is_undeclared:
+        return _explain_undeclared(schedule, "isn't paused, but no worker declares it")
     return None
+
+
+def _explain_undeclared(schedule: c.ScheduleState, state: str) -> c.ScheduleTrouble:
+    assert schedule.declared_until is not None
+    return _trouble("undeclared", f"{state}: start a worker that does, or delete it", schedule.declared_until)
 
 
 def _explain_hold(schedule: c.ScheduleState, last_status: str | None, now: Instant) -> c.ScheduleTrouble | None:
@@ -203,11 +210,3 @@ def list_schedule_remedies(commands: Commands, shown: c.ShownSchedule) -> tuple[
         return ()
     commands = commands.within(schedule.namespace)
     return commands.list_for_schedule(shown.trouble.code, schedule.name, schedule.last_id, schedule.start.queue)
-
-
-def format_left_behind(name: str) -> str:
-    """Return the warning about a schedule that earlier code has declared."""
-    return (
-        f"the schedule {name} isn't in this code, but keeps firing: "
-        f"if you have removed it, run `loom schedule delete {name}` once the old workers have stopped"
-    )

@@ -16,6 +16,7 @@ from loom.kernel.store.json_schema import Visit, Walker, read, read_names
 
 POSITIONAL = "x-positional"  # the names of the arguments that a list has, in their order
 POSITIONAL_ONLY = "x-positional-only"  # the names of those that an object can't have
+NEEDS_GROUP = "x-needs-group"  # the limits of the workflow only apply to a start with a group
 REST = "x-rest"  # the schema of further arguments in a list
 UNCHECKED = "x-unchecked"  # a validator may accept other values here
 OTHER_TYPE = "x-other-type"  # `object` or `array`, which a worker accepts for this single value, too

@@ -19,6 +19,7 @@ from loom.kernel.text.events import why_blocked
 from loom.stores.event_store import EventStore
 from loom.worker.attempts.attempts import RunningAttempt
 from loom.worker.commands.bugs import outline_error
+from loom.worker.run.tracebacks import free_variables
 
 HOOK_S = 5.0
 ATTEMPTS_KEPT = 20  # each exception keeps the frames of its step
@@ -33,13 +34,15 @@ class FailureHooks:
         self._describe = partial(
             Failure, namespace=head.namespace, workflow=head.workflow, execution_id=head.execution_id
         )
-        self._attempts: deque[Failure] = deque(maxlen=ATTEMPTS_KEPT)
+        self._attempts: deque[Failure] = deque()
         self._calls: set[asyncio.Task[None]] = set()
 
     def report_attempt(self, ended: RunningAttempt) -> None:
         """Report an attempt whose function has raised an exception. A delay by a rate or budget doesn't count."""
         if ended.has_begun and not ended.task.cancelled() and (error := ended.task.exception()) is not None:
             failure = self._describe(kind="attempt", error=error, step=ended.view.name, attempt=ended.view.attempt)
+            if len(self._attempts) == ATTEMPTS_KEPT:
+                free_variables(self._attempts.pop().error)
             self._attempts.appendleft(failure)
             self._call_all(failure)
 
@@ -54,6 +57,8 @@ class FailureHooks:
         """Wait for the calls under way, because the process may end after this run."""
         if self._calls:
             await asyncio.wait(self._calls, timeout=HOOK_S)
+        while self._attempts:
+            free_variables(self._attempts.pop().error)
 
     def _find_raised(self, recorded: StepFailed) -> BaseException:
         """Return the step's own exception if it was raised in this run, and else the one from the event log."""

@@ -15,6 +15,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.pages import size_of
 from loom.kernel.model.raw_json import RawJson
 from loom.kernel.store.argument_check import (
+    NEEDS_GROUP,
     OTHER_NAME,
     OTHER_TYPE,
     POSITIONAL,
@@ -41,13 +42,17 @@ def describe_workflow(workflow: Workflow[..., Any]) -> c.WorkflowDescription:
     annotations = {each.name: read_annotation(workflow.function, each.name, with_extras=extras) for each in parameters}
     schemas, definitions = _generate(annotations, "validation")
     results, result_definitions = _generate({"": workflow.result_type}, "serialization")
-    queue = {} if workflow._queue is None else {QUEUE: workflow._queue}
-    input_schema = _encode(_arrange(parameters, schemas) | definitions | queue)
+    for_starts: dict[str, object] = {}
+    if workflow._queue is not None:
+        for_starts[QUEUE] = workflow._queue
+    if workflow._needs_group():
+        for_starts[NEEDS_GROUP] = True
+    input_schema = _encode(_arrange(parameters, schemas) | definitions | for_starts)
     return c.WorkflowDescription(
         workflow=workflow.name,
         code_version=workflow.version or "0",
         description=_read_docstring(workflow),
-        input_schema=input_schema or _encode(_arrange(parameters, {}) | queue),
+        input_schema=input_schema or _encode(_arrange(parameters, {}) | for_starts),
         result_schema=_encode(results.get("", {}) | result_definitions),
     )
 

@@ -33,6 +33,11 @@ def default_signals_in_forks() -> Iterator[None]:
         _workers.pop()
 
 
+def count_workers() -> int:
+    """Return how many workers run in this process."""
+    return len(_workers)
+
+
 @contextmanager
 def end_forks_here() -> Iterator[None]:
     """End a process that was forked in this block when it leaves the block, as Python does at the end of a program.

@@ -11,8 +11,10 @@ from loom.client.destinations import Destination
 from loom.client.values.plain import encode_plain
 from loom.worker.checkpoint import Checkpoint
 from loom.worker.step_calls.heartbeats import HeartbeatTimer
+from loom.worker.step_calls.process_state import ProcessGuard
 from loom.worker.step_calls.reporter import Reporter
 from loom.worker.step_calls.result_waits import ResultWaits, StepView
+from loom.worker.step_calls.sessions import Sessions
 from loom.worker.step_calls.spending import Spending
 from loom.worker.step_processes.enqueuing import open_destination
 from loom.worker.step_processes.messages import Ask
@@ -66,7 +68,7 @@ def answer(view: ThisStep, topic: str, *values: Any) -> object:
 # In the step's process.
 
 
-def make_view(described: dict[str, Any], ask: Ask) -> ThisStep:
+def make_view(described: dict[str, Any], ask: Ask, guard: ProcessGuard | None = None) -> ThisStep:
     """Return the view for one attempt. The steps that the attempt calls get copies, as in a worker."""
     heartbeat = _Heartbeat(ask) if described["has_heartbeat"] else None
     checkpoint = Checkpoint()
@@ -83,6 +85,8 @@ def make_view(described: dict[str, Any], ask: Ask) -> ThisStep:
         _destination=described["destination"] and open_destination(ask, *described["destination"]),
         _result_waits=_ResultWaits(ask),
         _read_times=lambda: ask("times"),
+        _sessions=Sessions(),
+        _process_guard=guard,
         _endings=_Endings(ask),
         _key_reads=_KeyReads(ask),
     )
