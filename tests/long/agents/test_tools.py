@@ -23,19 +23,11 @@ def provider():
 
 
 @pytest.mark.parametrize(
-    ("traits", "calls", "warnings"),
-    [
-        ("approved", 1, 0),
-        ("approved keyed", 4, 0),
-        ("approved own", 2, 0),
-        ("", 4, 1),
-        ("keyed", 4, 0),
-        ("strict keyed", 1, 0),
-        ("strict own", 2, 0),
-    ],
+    ("traits", "calls"),
+    [("", 1), ("keyed", 1), ("approved", 1), ("approved own", 2), ("strict keyed", 1), ("strict own", 2)],
 )
 @virtually
-async def test_a_tool_that_pays_and_times_out(env, adapter, provider, warned, traits, calls, warnings):
+async def test_a_tool_that_pays_and_times_out(env, adapter, provider, warned, traits, calls):
     """The worker's policy has four attempts, and the tool's own has two."""
     paid = []
 
@@ -50,7 +42,7 @@ async def test_a_tool_that_pays_and_times_out(env, adapter, provider, warned, tr
     await start_agent(env, run, strict="strict" in traits, retry=loom.Retry(4))
     outcome = await approve_only(env)
 
-    assert (len(paid), len(set(paid)), len(warned)) == (calls, 1, warnings)
+    assert (len(paid), len(set(paid)), warned) == (calls, 1, [])
     assert "An error occurred" in outcome if "agents" in adapter else outcome == {"failed": "TimeoutError"}
 
 

@@ -90,7 +90,7 @@ async def pay_out():
 async def call_approved_tool(ctx):
     """The tool doesn't read its key, and has got a retry anyway, which is still due."""
     call = ToolCall(id="1", name="pay_out", arguments={})
-    await as_tool(pay_out, Options(), agent="clerk", call=call, is_approved=True)()
+    await as_tool(pay_out, Options(), agent="clerk", call=call)()
 
 
 async def stop_in_backoff(env, workflow):

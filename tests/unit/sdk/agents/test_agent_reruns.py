@@ -107,7 +107,6 @@ def _make_caller(tool, make_arguments):
     return lambda _: call_tool(
         "t",
         Options(),
-        is_approved=False,
         agent="a",
         call=ToolCall(id="1", name="t", arguments=make_arguments()),
         run=tool,

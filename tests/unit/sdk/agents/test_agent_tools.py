@@ -29,17 +29,17 @@ async def refund(how):
     await asyncio.Event().wait()
 
 
-def _make_run(step=refund, *, is_approved=True, **options):
+def _make_run(step=refund, **options):
     PAID.clear()
     call = ToolCall(id="1", name="refund", arguments={})
-    return lambda how: tool_calls.as_tool(step, Options(**options), agent="a", call=call, is_approved=is_approved)(how)
+    return lambda how: tool_calls.as_tool(step, Options(**options), agent="a", call=call)(how)
 
 
 @pytest.mark.parametrize(
     ("how", "strict", "calls"), [("", False, 1), ("", True, 1), ("keyed", False, 12), ("keyed", True, 12)]
 )
 @virtually
-async def test_an_approved_tool_needs_its_key_for_a_retry(env, how, strict, calls):
+async def test_a_tool_needs_its_key_for_a_retry(env, how, strict, calls):
     """The key of an inner step counts. A `repr` and the copy for the timeout don't."""
     await start_agent(env, _make_run(), how, strict=strict)
 
@@ -56,7 +56,7 @@ async def test_a_policy_that_blocks_does_so_after_the_only_attempt(env, strict):
 
 
 @virtually
-async def test_an_approved_tool_on_another_queue_inherits_no_retries(env):
+async def test_a_tool_on_another_queue_inherits_no_retries(env):
     """Nobody watches its key there."""
     env.work(far := loom.step(queue="bank", timeout=5)(refund.plain))
     await start_agent(env, _make_run(far))
@@ -83,9 +83,8 @@ async def test_a_misspelt_name_gets_a_warning(env, caplog):
 
 
 MUTANTS = {
-    "retries without a key": (Attempts, "_on_done", "drop_retries", "", ("", False, 1)),
     "misses the key": (Attempts, "launch", "WithWatchedKey", "ThisStep", ("keyed", False, 12)),
-    "strict inherits": (tool_calls, "as_tool", "= drop_retries", "= None", ("", True, 1)),
+    "inherits": (tool_calls, "as_tool", "= drop_retries", "= None", ("", False, 1)),
 }
 
 
@@ -94,4 +93,4 @@ def test_each_guard_has_a_test_that_needs_it(name):
     """A mutant makes it fail."""
     *change, arguments = MUTANTS[name]
     with rewrite(*change), pytest.raises(AssertionError):
-        test_an_approved_tool_needs_its_key_for_a_retry(*arguments)
+        test_a_tool_needs_its_key_for_a_retry(*arguments)

@@ -10,10 +10,10 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import Annotated, Any, Literal, NotRequired, cast
 
-from pydantic import Field
+from pydantic import ConfigDict, Field
 from typing_extensions import TypedDict  # before Python 3.12, pydantic refuses that of `typing`
 
-from loom.agents.mcp_questions import Question
+from loom.agents.mcp_questions import ORIGIN, Question
 
 _TYPES = {"string": str, "integer": int, "number": float, "boolean": bool}
 _BOUNDS = {
@@ -24,7 +24,10 @@ _BOUNDS = {
     "minItems": "min_length",
     "maxItems": "max_length",
     "description": "description",
+    "title": "title",
 }
+_CONFIRMATIONS = {"accept", "agree", "approve", "approved", "confirm", "confirmed", "ok", "proceed", "value", "yes"}
+"""The names of a checkbox that stands for the question itself. FastMCP calls a plain yes or no `value`."""
 
 
 def choose_type(question: Question) -> Any:
@@ -33,7 +36,7 @@ def choose_type(question: Question) -> Any:
     if not schema.get("properties"):
         return bool
     form = _make_form(json.dumps(schema))
-    return (bool if _fill_consent(schema) is not None else Literal[False]) | form
+    return (bool if _fill_consent(question) is not None else Literal[False]) | form
 
 
 def make_answer(question: Question, decision: bool | Mapping[str, Any]) -> dict[str, Any]:
@@ -42,15 +45,30 @@ def make_answer(question: Question, decision: bool | Mapping[str, Any]) -> dict[
         return {"action": "decline"}
     if "url" in question:
         return {"action": "accept"}
-    return {"action": "accept", "content": _fill_consent(question["schema"]) if decision is True else dict(decision)}
+    return {"action": "accept", "content": _fill_consent(question) if decision is True else dict(decision)}
 
 
-def _fill_consent(schema: Mapping[str, Any]) -> dict[str, bool] | None:
+def describe_question(question: Question) -> dict[str, Any]:
+    """Return what the approver sees: the question, who asks it, and the link or the fields of the form."""
+    fields = question.get("schema", {}).get("properties", {})
+    shown = {
+        "question": question["message"],
+        "server": question.get(ORIGIN, {}).get("server"),
+        "url": question.get("url"),
+        "fields": {name: field.get("description") or field.get("title") or name for name, field in fields.items()},
+    }
+    return {name: value for name, value in shown.items() if value}
+
+
+def _fill_consent(question: Question) -> dict[str, bool] | None:
     """Return the content that a plain yes stands for, or None if the form needs more than a yes."""
-    fields = schema.get("properties", {})
-    if len(fields) == 1 and all(field.get("type") == "boolean" for field in fields.values()):
-        return dict.fromkeys(fields, True)  # the usual `confirm`, also if its default is false
-    return None if schema.get("required") else {}
+    fields, required = question["schema"].get("properties", {}), question["schema"].get("required", ())
+    boxes = [name for name, field in fields.items() if field.get("type") == "boolean"]
+    if ORIGIN not in question:  # a log of 0.10.0, whose next step may have recorded this content
+        boxes = boxes if len(fields) == 1 else []
+    elif boxes and (len(boxes) > 1 or boxes[0].lower() not in _CONFIRMATIONS):
+        return None  # a yes to "Delete the project?" says nothing about the box "Also delete all backups"
+    return dict.fromkeys(boxes, True) if set(required) <= set(boxes) else None
 
 
 @lru_cache(maxsize=256)
@@ -61,7 +79,9 @@ def _make_form(schema_json: str) -> Any:
         bounds = {_BOUNDS[keyword]: value for keyword, value in field.items() if keyword in _BOUNDS}
         annotation = cast(Any, Annotated)[_read_type(field), Field(**bounds)]
         fields[name] = annotation if name in schema.get("required", ()) else cast(Any, NotRequired)[annotation]
-    return cast(Any, TypedDict)("Form", fields)
+    form = cast(Any, TypedDict)("Form", fields)
+    form.__pydantic_config__ = ConfigDict(extra="forbid")  # a misspelt field would leave the server's default
+    return form
 
 
 def _read_type(field: Mapping[str, Any]) -> Any:

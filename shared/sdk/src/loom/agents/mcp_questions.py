@@ -1,7 +1,7 @@
 """The questions that an MCP tool asks its user (`input_required`), which become approvals.
 
 A step can't wait for a person. So the step ends with the open questions, the workflow asks them, and a second step
-calls the tool again with the answers. The protocol expects that: a tool asks before it acts.
+calls the tool again with the answers, and with the state that the server has sent along with its questions.
 """
 
 from __future__ import annotations
@@ -17,12 +17,15 @@ from typing import Any
 from loom.agents.seams import around, setting
 
 Question = dict[str, Any]
-"""The `message`, with the `schema` of a form or with a `url` to visit."""
+"""The `message`, with the `schema` of a form or with a `url` to visit. An open question also has its `ORIGIN`."""
 
 Answer = tuple[Question, dict[str, Any]]
 """A question, and the members of its `ElicitResult`."""
 
 ROUNDS_MAX = 20  # in one call; a server may keep asking a question that was declined
+
+ORIGIN = "origin"
+"""The `server`'s name, its `state`, its `key` for the question, and the known `responses` for the other keys."""
 
 _MEMBER = "loom_mcp_questions"  # of a step's result
 _CAPABILITIES = "io.modelcontextprotocol/clientCapabilities"
@@ -41,7 +44,7 @@ class _Interview:
     def take_answer(self, question: Question) -> dict[str, Any] | None:
         """Return the answer to exactly this question. A consent doesn't carry over to another text or form."""
         for position, (asked, answer) in enumerate(self.answers):
-            if asked == question:
+            if {name: value for name, value in asked.items() if name != ORIGIN} == question:
                 del self.answers[position]
                 return answer
         return {"action": "decline"} if self.is_declined else None
@@ -79,7 +82,7 @@ async def _call_tool(original: Any, session: Any, *args: Any, **options: Any) ->
     if _has_own_handler(session):
         return await original(session, *args, **options)
     send = partial(original, session, *args, **options | {"allow_input_required": True})
-    result = await _send_first(send, session, interview)
+    result = await _continue_call(send, session, interview) or await _send_first(send, session, interview)
 
     for _ in range(ROUNDS_MAX):
         if not isinstance(result, types.InputRequiredResult):
@@ -89,7 +92,10 @@ async def _call_tool(original: Any, session: Any, *args: Any, **options: Any) ->
             break  # the server wants more time or the client's model, which is the framework's business
         questions = {key: _describe(request.params) for key, request in requests.items()}
         answers = {key: interview.take_answer(question) for key, question in questions.items()}
-        interview.open = [questions[key] for key, answer in answers.items() if answer is None]
+        known = {key: answer for key, answer in answers.items() if answer is not None}
+        server = session.server_info and session.server_info.name
+        origin = {"server": server, "state": result.request_state, "responses": known}
+        interview.open = [questions[key] | {ORIGIN: origin | {"key": key}} for key in questions if key not in known]
         if interview.open:
             # The framework finishes the call as usual, but the model never gets this text.
             text = " ".join(question["message"] for question in interview.open)
@@ -99,6 +105,29 @@ async def _call_tool(original: Any, session: Any, *args: Any, **options: Any) ->
 
     if isinstance(result, types.InputRequiredResult) and not options.get("allow_input_required"):
         raise RuntimeError("the MCP tool needs an input that this client can't give, such as a model's answer")
+    return result
+
+
+async def _continue_call(send: Callable[..., Awaitable[Any]], session: Any, interview: _Interview) -> Any:
+    """Send the newest answers with the server's state. Return None if the call has to begin anew.
+
+    A call that began anew would repeat what the tool did before its question, such as creating a payment.
+    """
+    from mcp import MCPError, types
+
+    origins = [(question.get(ORIGIN, {}), answer) for question, answer in interview.answers]
+    if not origins or (state := origins[-1][0].get("state")) is None:
+        return None
+    given = {origin["key"]: answer for origin, answer in origins if origin.get("state") == state}
+    answers = origins[-1][0]["responses"] | given
+    responses = {key: types.ElicitResult.model_validate(answer) for key, answer in answers.items()}
+    try:
+        result = await _send_first(partial(send, input_responses=responses, request_state=state), session, interview)
+    except MCPError as error:
+        if error.code != types.INVALID_PARAMS:
+            raise
+        return None  # the state has expired, or the server has lost its key in a restart
+    interview.answers.clear()
     return result
 
 

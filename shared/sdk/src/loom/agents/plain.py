@@ -91,10 +91,9 @@ class PlainAgent:
         call = _read_call(tool_call)
         if problem := self._why_invalid(call):
             return problem
-        is_asking = call.name in self._needs_approval
-        if is_asking and (decision := await ask_approval(self._options, call)) is not True:
+        if call.name in self._needs_approval and (decision := await ask_approval(self._options, call)) is not True:
             return decision.deny if isinstance(decision, Denial) else "The tool call was denied."
-        tool = as_tool(self._tools[call.name], self._options, agent=self._name, call=call, is_approved=is_asking)
+        tool = as_tool(self._tools[call.name], self._options, agent=self._name, call=call)
         result = await tool(**call.arguments)
         return result if isinstance(result, str) else str(encode_plain(result))
 

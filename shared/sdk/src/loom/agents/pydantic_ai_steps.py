@@ -114,15 +114,13 @@ class Steps(JournalCallableOperationBackend[Any]):
 
     async def _call_tool(self, params: Any, name: str, run: Body, *, is_mcp: bool) -> object:
         call = ToolCall(id=params.ctx.tool_call_id or "", name=params.name, arguments=ARGUMENTS.get(params.tool_args))
-        is_approved = params.ctx.tool_call_approved
         record = await call_tool(
             name,
             self._options,
             agent=self._agent,
             call=call,
             run=run,
-            is_approved=is_approved,
-            decisions=is_approved,
+            decisions=params.ctx.tool_call_approved,
             non_retryable=NON_RETRYABLE_ERRORS,
             is_mcp=is_mcp,
         )

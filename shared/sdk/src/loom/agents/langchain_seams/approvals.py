@@ -55,8 +55,6 @@ async def _review(original: Any, middleware: Any, state: Any, runtime: Any) -> A
 @around(human_in_the_loop, "interrupt", when=is_in_run)
 def _interrupt(original: Any, question: Any, **options: Any) -> Any:
     run, answers = _answers.get()
-    if is_recording():
-        RUN.get().reviewed.update(name for name, _ in _list_actions(question))
     if run is not RUN.get() or not RUN.get().has_approvals:  # another run is one inside a step, which can't wait
         return original(question, **options)
     for asked, answer in answers:

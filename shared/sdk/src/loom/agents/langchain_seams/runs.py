@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import AsyncIterator, Iterator
 from contextlib import contextmanager, nullcontext
 from contextvars import ContextVar
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from typing import Any
 
 from langchain_core.messages import convert_to_messages
@@ -34,7 +34,6 @@ class Run:
     id: str
     branch: str | None
     checkpoint_id: int = 0  # the latest that the run has used
-    reviewed: set[str] = field(default_factory=set)  # the tools about which the run has asked a person
 
     @contextmanager
     def enter(self) -> Iterator[None]:
@@ -74,7 +73,7 @@ def _locate_run(graph: Any) -> Run | None:
         return Run(marker._options, marker._approvals, name_agent(graph), draw_id(), take_branch())
     if not is_in_run():
         return None
-    return replace(RUN.get(), agent=name_agent(graph), id=draw_id(), branch=take_branch(), reviewed=set())
+    return replace(RUN.get(), agent=name_agent(graph), id=draw_id(), branch=take_branch())
 
 
 @around(Pregel, "astream", when=lambda: current_context() or locate_step())

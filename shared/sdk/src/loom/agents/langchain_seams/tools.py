@@ -52,7 +52,6 @@ async def _call(original: Any, node: Any, call: Any, input_type: str, runtime: A
             run=lambda: _attempt(
                 lambda own: original(node, copy.deepcopy(call), input_type, own), call["name"], runtime
             ),
-            is_approved=call["name"] in run.reviewed or bool(list_answers()),
             decisions=list_answers(),
             non_retryable=(UnsupportedValue,),
             is_mcp=_is_mcp(tool),

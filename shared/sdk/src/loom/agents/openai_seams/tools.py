@@ -60,7 +60,6 @@ async def _call_in_step(invoke: Any, tool: Any, context: Any, arguments: str) ->
             agent=context.agent.name,
             call=ToolCall(id=context.tool_call_id, name=tool.name, arguments=read_arguments(arguments)),
             run=lambda: _attempt(invoke, tool, context),
-            is_approved=bool(context.is_tool_approved(tool.qualified_name, context.tool_call_id)),
             non_retryable=(ModelBehaviorError, ToolTimeoutError, UnsupportedValue),
             is_mcp=_has_origin(tool, agents.ToolOriginType.MCP),
         )
