@@ -156,7 +156,7 @@ STARTS = {
 @pytest.mark.parametrize("workflow", [make_export(Limit(running=1)), make_export(Limit(open=1)), recognise])
 @on_loom
 async def test_a_start_without_the_group_that_its_limit_needs_is_refused(env, workflow, way):
-    with pytest.raises(ValueError, match=r"options\(group=customer\), or .* Limit\(total=\.\.\.\)"):
+    with pytest.raises(Invalid, match=r"options\(group=customer\), or .* Limit\(total=\.\.\.\)"):
         await STARTS[way](env.client, workflow)
     assert [head async for head in env.client.list()] == []
 
@@ -454,5 +454,8 @@ MUTANTS = (
 @pytest.mark.exhaustive
 @pytest.mark.parametrize(("function", "old", "new", "test"), MUTANTS, ids=[m[1] for m in MUTANTS])
 def test_each_rule_is_needed(function, old, new, test):
-    with rewrite_in_place(function, old, new), pytest.raises((AssertionError, ValueError, pytest.fail.Exception)):
+    with (
+        rewrite_in_place(function, old, new),
+        pytest.raises((AssertionError, Invalid, ValueError, pytest.fail.Exception)),
+    ):
         test()

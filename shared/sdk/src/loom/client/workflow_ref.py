@@ -12,10 +12,11 @@ from loom.client.tags import read_tags
 from loom.client.values.annotations import read_signature
 from loom.client.values.converter import Converter, Packed
 from loom.clock import Duration, ms_left, read_time
+from loom.errors import Invalid
 from loom.flow import explain_missing_group
 from loom.kernel.calls import StartIfAbsent
 from loom.kernel.store.validation import GROUP, PRIORITY
-from loom.misuse import misuse
+from loom.misuse import as_misuse, misuse
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -176,7 +177,7 @@ class WorkflowRef(Generic[P, R]):
 
     def _check_group(self) -> None:
         if self.chosen.get("group") is None and self._needs_group():
-            raise misuse(explain_missing_group(self.name))
+            raise as_misuse(Invalid(explain_missing_group(self.name)))  # in a step, a retry wouldn't help
 
     def arrange_input(self, args: Sequence[Any], kwargs: dict[str, Any]) -> list[Any] | dict[str, Any]:
         """Return the arguments as a list or as a dict.
