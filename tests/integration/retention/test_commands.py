@@ -1,7 +1,6 @@
 """`loom policy`, `loom pin`, `loom unpin` and retention's lines in `loom why`, over the REST API."""
 
 from contextlib import asynccontextmanager
-from unittest.mock import Mock
 
 import pytest
 
@@ -13,7 +12,6 @@ from loom.retention.policies import DAY_MS
 from loom_cli.frame.command import Server
 from loom_conformance.debts import doubt
 from loom_retention.app import build_service
-from loom_retention.removal import Remover
 from loom_retention.schema import SCHEMA
 from loom_retention.settings import RetentionSettings
 from loom_retention.store import SqlCatalogue
@@ -148,18 +146,14 @@ async def test_why_works_while_retention_is_down(shell):
     assert (await shell.read_fields("a"))["kept"] == "unknown: no response"
 
 
-async def test_debts_shows_when_a_doubt_is_deleted_and_retention_logs_its_key(shell, caplog):
+async def test_retention_keeps_a_doubt_until_it_is_dismissed(shell):
     """I76: no doubt vanishes in silence."""
     await shell.start("a")
     await shell.append(await shell.claim("a", "a" * 32), *doubt())
     await shell("terminate", "a")
-    date = (await shell.read_fields("a"))["kept"].split()[1]
+    shell.clock.advance(400 * DAY_MS)
 
-    listed = await shell("debts")
-    head = await shell.store.ask(c.ReadHead(namespace="default", execution_id="a"))
-    await Remover(shell.store, None, Mock(), head.ended_at, "expired").remove([c.Candidate(head=head)])
+    assert not (await shell.read_fields("a"))["kept"].startswith("until the next sweep")
 
-    assert "DELETED AFTER" in listed.out
-    assert date in listed.out
-    assert "a: book, to check (TimeoutError), key book-0" in caplog.text
-    assert "found no debts" in (await shell("debts")).err
+    await shell("undo", "a", "--dismiss", "checked")
+    assert (await shell.read_fields("a"))["kept"].startswith("until the next sweep")

@@ -259,6 +259,24 @@ def test_the_rows_of_an_outbox_are_relayed_or_deleted(night):
     night.check_end("charge a")
 
 
+def test_a_job_of_a_transaction_starts_once_a_worker_runs(night):
+    """The application has committed, but nothing reads Loom's table."""
+    program = (
+        "import os, psycopg, jobs\n"
+        "with psycopg.connect(os.environ['LOOM_URL']) as connection:\n"
+        "    jobs.charge.options(connection=connection).enqueue('a')"
+    )
+    forking.run(
+        [sys.executable, "-c", program], cwd=night.folder, env=processes.environ(LOOM_URL=night.url), check=True
+    )
+    night.execute("UPDATE loom.outbox SET created_at = created_at - interval '2 minutes'")
+
+    _, (command,) = night.await_need("outbox-undelivered")
+    night.paste(command)
+
+    night.check_end("charge a")
+
+
 def test_executions_continue_when_a_full_disk_has_room_again(tmp_path):
     """A limit on the size of files refuses the writes of the real process, as a full disk does."""
     with processes.loom_dev(tmp_path) as (server, started), ExitStack() as stack:

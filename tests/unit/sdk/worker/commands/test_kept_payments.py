@@ -104,16 +104,14 @@ def test_loom_undo_only_reverses_the_kept_payments_that_are_named():
     assert play(swallow_cancel, script=script) == End("completed", ["charge a", "charge b", "refund b"])
 
 
-def test_a_kept_payment_does_not_hold_up_a_deletion():
+def test_retention_does_not_delete_a_kept_payment():
     async def script(env):
         await cancel_after(MINUTE)(env)
         head = await env.until("w", "completed")
         seen = c.SeenLog(execution_id="w", incarnation=head.incarnation, last_seq=head.last_seq)
-        assert (await env.client.store.ask(c.DeleteEnded(namespace="default", items=(seen,), reason="old"))).kept == ()
-        raise SystemError("deleted")
+        assert (await env.client.store.ask(c.DeleteEnded(namespace="default", items=(seen,), reason="old"))).kept
 
-    with pytest.raises(SystemError, match="deleted"):
-        play(swallow_cancel, script=script)
+    assert play(swallow_cancel, script=script).debts
 
 
 async def buy(card):
