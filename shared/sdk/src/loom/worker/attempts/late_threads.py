@@ -36,8 +36,6 @@ class _Attempt(Protocol):
     def command(self) -> StepCommand: ...
     @property
     def process(self) -> object | None: ...
-    @property
-    def has_read_key(self) -> bool: ...
     def describe_failure(self, error: BaseException, now: Instant, *, is_needed: bool) -> FailedAttempt: ...
 
 
@@ -97,9 +95,6 @@ class AttemptTimer:
             return False
         if step.has_transaction:
             # Only one of its attempts can commit.
-            return False
-        if step._without_key == "stop" and not running.has_read_key:
-            # It will lose its retries when it ends.
             return False
         running.ended_at = asyncio.get_running_loop().time()
         is_needed = running.command.is_undo or not running.command.future.done()
