@@ -50,7 +50,8 @@ def make_answer(question: Question, decision: bool | Mapping[str, Any]) -> dict[
 
 def describe_question(question: Question) -> dict[str, Any]:
     """Return what the approver sees: the question, who asks it, and the link or the fields of the form."""
-    fields = question.get("schema", {}).get("properties", {})
+    # A replay compares this with the log, where 0.10.0 has shown no fields.
+    fields = question.get("schema", {}).get("properties", {}) if ORIGIN in question else {}
     shown = {
         "question": question["message"],
         "server": question.get(ORIGIN, {}).get("server"),
