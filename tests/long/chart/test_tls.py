@@ -52,6 +52,17 @@ def test_only_the_services_get_the_private_key():
         assert mounted == named == expected.get(role_of(pod), set()), role_of(pod)
 
 
+def test_the_authorities_can_come_from_a_secret_of_their_own():
+    """It can hold an old and a new authority, unlike the Secret that cert-manager writes."""
+    objects = with_worker(*ON, "--set", "tls.ca.existingSecret=bundle,tls.ca.key=all.pem", keda={"enabled": True})
+    (login,) = of_kind(objects, "TriggerAuthentication")
+
+    for pod in pods_of(objects).values():
+        sources = [secret for secret, file in list_mounted_secrets(pod) if file == "ca.crt"]
+        assert sources == ["bundle"] * (role_of(pod) in {*SERVICES, "worker-orders", "test"}), role_of(pod)
+    assert {"parameter": "ca", "name": "bundle", "key": "all.pem"} in login["spec"]["secretTargetRef"]
+
+
 def test_probes_the_ingress_and_keda_speak_https():
     """The kubelet would otherwise restart every service for ever."""
     objects = with_worker(*ON, keda={"enabled": True})

@@ -11,7 +11,7 @@ from uvicorn.server import ServerState
 from loom_servicekit.http.protocol import HttpProtocol
 from tests.fixtures.mutants.rewriting import rewrite
 
-HEAD = b"POST /a?b HTTP/1.1\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\n"
+HEAD = b"POST /a?b HTTP/1.1\r\nHost: a\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\n"
 SIZED = HEAD + b"Content-Length: 3\r\n\r\ntea"
 CHUNKED = HEAD + b"Transfer-Encoding: chunked\r\n\r\n1\r\nt\r\n2\r\nea\r\n0\r\n\r\n"
 

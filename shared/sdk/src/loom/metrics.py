@@ -254,6 +254,13 @@ SCHEMA_VERSION = Gauge(
 SCHEMA_REQUIRED = Gauge(
     "loom_schema_required", "Migrations that this process needs", fed_by=_DATABASES, labels={"schema": _SCHEMAS}
 )
+TLS_EXPIRY = Gauge(
+    "loom_tls_expiry_seconds",
+    "When the first certificate in this file expires, in seconds since 1970; 0 if the service has no such file",
+    fed_by=_SERVICES,
+    unit="s",
+    labels={"file": frozenset({"certificate", "authorities"})},
+)
 FEATURE_ENABLED = Gauge(
     "loom_feature_enabled",
     "1 if this feature gate is on for the fleet",

@@ -7,6 +7,7 @@ import re
 from argparse import ArgumentParser, Namespace
 from collections.abc import Sequence
 from contextlib import suppress
+from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
 from loom.clock import SystemClock
@@ -107,6 +108,7 @@ async def _check_dependencies(settings: DoctorSettings, url: str) -> list[Findin
     from loom_cli.commands.doctor.checks.exporter import check_exporter
     from loom_cli.commands.doctor.checks.retention import check_retention
     from loom_cli.commands.doctor.checks.shards import check_shards
+    from loom_cli.commands.doctor.checks.tls import check_expiries
 
     if _is_library(settings, url):
         findings = await check_embedded_database(url)
@@ -116,6 +118,7 @@ async def _check_dependencies(settings: DoctorSettings, url: str) -> list[Findin
     if settings.db_url is not None:
         with suppress(LoomError):  # the check of the database reports why
             findings += await check_shards(settings.db_url)
+    findings += check_expiries(os.environ, datetime.now(UTC))
     return [*findings, *await check_access(os.environ), await check_exporter(os.environ)]
 
 
@@ -141,6 +144,7 @@ nothing. Each check is `ok`, `warning`, `wrong` or `not checked`. With shards, c
 - With `LOOM_KAFKA_BOOTSTRAP`: the Kafka topics.
 - With `OTEL_EXPORTER_OTLP_ENDPOINT`: whether the trace collector accepts an export.
 - With `LOOM_ACCESS_KEYS` or `LOOM_ACCESS_JWKS`: whether these sources can be read and have usable keys.
+- With `LOOM_TLS_CERT_FILE` or `LOOM_TLS_CA_FILE`: when their certificates expire.
 - If the event store is on another machine or behind a proxy: the limits on bodies and time. This sends 16 MiB and takes
   10 seconds.
 
