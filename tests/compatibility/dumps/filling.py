@@ -9,12 +9,15 @@ from fractions import Fraction
 from functools import partial
 from typing import Any
 
+import asyncpg
+
 from loom.ids import ExecutionId, Incarnation, Instant, Namespace, Sequence
 from loom.kernel import calls as c
 from loom.kernel.model.budget_waits import Demand
 from loom.kernel.model.events import NewEvent
 from loom.kernel.model.parks import make_pause_wait
 from loom.kernel.model.raw_json import RawJson
+from loom.outbox.table import OWN, Entry, Row
 from loom.retention.archives import Manifest
 from loom.retention.erasures import Erasure
 from loom.retention.sweeps import Report
@@ -40,6 +43,14 @@ INSERT INTO event_store.placements VALUES ('dumped', 'main');
 INSERT INTO event_store.splits (shard, id, source, namespaces, stage) VALUES ('b', '1', 'main', '{dumped}', 'planned');
 """
 """Rows that only `loom shard` writes, which would need a second server."""
+
+
+async def fill_outbox(url: str) -> None:
+    """Add the start that an application has committed, and that nothing has delivered yet."""
+    start = c.Start(namespace=Namespace("dumped"), execution_id=ExecutionId("mail"), batch_id="mail", workflow="mail")
+    columns = ", ".join(Row._fields)
+    async with asyncpg.create_pool(url, min_size=1) as pool:
+        await pool.execute(f"INSERT INTO {OWN} ({columns}) VALUES ($1, $2, $3, $4, $5, $6)", *Entry(start, ()).encode())
 
 
 async def fill_store(store: Any) -> None:

@@ -24,7 +24,14 @@ from loom_servicekit.database.sqlite import read_migrations
 from loom_servicekit.database.storage import tables_in
 from loom_timers.schema import SCHEMA as TIMERS
 from loom_timers.store import SqlTimerStore
-from tests.compatibility.dumps.filling import PLANNED_SPLIT, UNREACHED, fill_catalogue, fill_store, fill_timers
+from tests.compatibility.dumps.filling import (
+    PLANNED_SPLIT,
+    UNREACHED,
+    fill_catalogue,
+    fill_outbox,
+    fill_store,
+    fill_timers,
+)
 from tests.fixtures.event_stores import migrated_database
 from tests.fixtures.own_tables import tables_of_file
 from tests.fixtures.postgres import Postgres, locate
@@ -92,6 +99,7 @@ async def dump_postgres(server: Postgres) -> str:
         await fill_timers(SqlTimerStore(tables_in(pool, TIMERS)))
         await fill_catalogue(SqlCatalogue(tables_in(pool, RETENTION)))
         await pool.close()
+        await fill_outbox(database.owner)
         for statement in UNREACHED:
             await server.execute(statement.format(at="event_store.", false="false"), database.name)
         await finish_restore(database.owner, "dumped")

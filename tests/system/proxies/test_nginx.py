@@ -132,7 +132,7 @@ async def test_a_proxy_on_the_same_machine_may_pass_the_host_on_if_there_are_key
         (read_documented()[1], "/loom", []),
         (PLAIN, "", ["proxy: bodies"]),
         (
-            f"client_max_body_size 16m; proxy_read_timeout 500ms; {PREFIXED}",
+            f"client_max_body_size 16m; proxy_read_timeout 3s; {PREFIXED}",
             "/loom",
             ["proxy: timeout", "proxy: paths"],
         ),
@@ -141,7 +141,8 @@ async def test_a_proxy_on_the_same_machine_may_pass_the_host_on_if_there_are_key
 )
 async def test_doctor_finds_the_limits_of_a_proxy(tmp_path, monkeypatch, settings, prefix, faults):
     """The settings in the manual pass. Without a proxy there is nothing to check."""
-    monkeypatch.setattr(proxy, "OPEN_S", 1)
+    # The short timeout must still leave a busy machine the time to read 16 MiB.
+    monkeypatch.setattr(proxy, "OPEN_S", 4 if "proxy: timeout" in faults else 1)
     monkeypatch.setenv("LOOM_API_KEY", write_key(tmp_path / "keys", "read"))
     async with serve_store(keys=tmp_path / "keys") as server:
         with running_nginx(server.url, settings) as front:
