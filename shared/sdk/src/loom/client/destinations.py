@@ -198,7 +198,7 @@ def offer(offers: list[Any], destinations: Iterable[Destination]) -> Iterator[No
 def use_client(client: Client) -> None:
     """Choose the client of `enqueue`, once at your program's start: `loom.use_client(loom.Client(codec=codec))`.
 
-    Without this call, `enqueue` uses `LOOM_URL` and no codec, so Loom stores the arguments in plain text. Steps use
+    Without this call, `enqueue` uses `LOOM_URL`, `LOOM_NAMESPACE` and `LOOM_CODEC`. Steps use
     their worker's Loom instead, tests their own, and a project with the app `loom.django` uses Django's client.
     """
     if not isinstance(client, Client):
