@@ -11,6 +11,7 @@ from functools import cache
 from typing import Any, cast
 
 from loom.client.destinations import ClientDestination, Destination, Offers, starting
+from loom.client.dev_server import NoServer, locate_dev_server
 from loom.client.executions import Client
 from loom.client.held_starts import hold_for_bulk, hold_for_transaction
 from loom.client.packed_start import PackedStart
@@ -113,12 +114,15 @@ def choose_destination() -> Destination:
         return of_workers.popitem()[1]
     if is_test:
         raise RuntimeError(IN_TEST)
-    return _open_default(*map(os.environ.get, ("LOOM_URL", "LOOM_NAMESPACE", "LOOM_CODEC")))
+    url = os.environ.get("LOOM_URL") or locate_dev_server()
+    return _open_default(url, os.environ.get("LOOM_NAMESPACE"), os.environ.get("LOOM_CODEC"))
 
 
 @cache
 def _open_default(url: str | None, namespace: str | None, codec: str | None) -> Destination:
     """Return that of `loom.Client()`, which reads these variables. All calls share its connections."""
+    if url is None:
+        return ClientDestination(Client(NoServer(), namespace=namespace or "default"))
     return ClientDestination(Client())
 
 
