@@ -63,6 +63,7 @@ class Approvals:
         self._commands = commands
         self._counts: Counter[str] = Counter()
         self._asking: dict[str, _Asking] = {}  # by key
+        self.reuse: str | None = None  # if earlier executions have had this id, and may have sent links
         self.set_run(run)
 
     def set_run(self, run: int) -> None:
@@ -148,7 +149,9 @@ class Approvals:
         closed.add_done_callback(lambda _: closed.cancelled() or closed.exception() or decision.cancel())
 
     def _make_key(self, name: str) -> str:
-        """Return a key that the chain hasn't used. Otherwise a late decision would answer the next question unseen."""
+        """Return a key that the id hasn't used. Otherwise a late decision would answer the next question unseen."""
+        if self.reuse is not None:
+            name += f"~{self.reuse}"
         key = first = name + self._suffix
         while self._counts[key]:
             self._counts[first] += 1

@@ -116,7 +116,8 @@ def _start_for_messages(ended: ChangeBuilder) -> ChangeBuilder | None:
     how = _decode_start(oldest.next_start)
     following = open_run(view, ended.tx, how, head)
     following.update_head(inbox_mark=mark)
-    record_start(following, how, reason="continued", caller=decode_caller(oldest.caller, oldest.caller_name))
+    caller = decode_caller(oldest.caller, oldest.caller_name)
+    record_start(following, how, reason="continued", caller=caller, is_reuse=True)
     return following
 
 
