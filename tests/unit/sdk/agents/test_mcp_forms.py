@@ -1,4 +1,4 @@
-"""What a plain yes means for the form of an MCP tool. The drill `agents` has the same with a real server."""
+"""The meaning of a plain yes for the form of an MCP tool. The drill `agents` has the same with a real server."""
 
 import pytest
 from pydantic import TypeAdapter, ValidationError

@@ -1,4 +1,4 @@
-"""What clients and workers take from the environment, and the settings that they refuse to ignore."""
+"""Reads LOOM_CODEC, and refuses a namespace or a schema that clients and workers would ignore."""
 
 from __future__ import annotations
 

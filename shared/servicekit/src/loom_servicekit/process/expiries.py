@@ -1,4 +1,4 @@
-"""When a service's certificate and its authorities expire. Each has its own renewal, and either ends all calls."""
+"""Reads the expiry of a service's certificate and of its authorities. If either has passed, all calls fail."""
 
 from __future__ import annotations
 
