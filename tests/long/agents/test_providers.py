@@ -140,13 +140,13 @@ async def test_an_advisor_has_the_price_of_its_own_model(env, adapter, provider,
 @pytest.mark.parametrize("adapter", ALL)
 @virtually
 async def test_a_refused_connection_costs_nothing(env, adapter):
-    """The port is ours, but nothing listens there."""
+    """The port is ours, but nothing listens there. That is an outage, so the request is retried for an hour."""
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
         await start_agent(env, build(adapter, TALK, f"http://127.0.0.1:{closed.getsockname()[1]}"), budget=DOLLARS)
 
         assert "failed" in await until_end(env)
-    assert ((await env.kinds("agent")).count("STEP_RETRIED"), await read_spent(env)) == (4, 0)
+    assert ((await env.kinds("agent")).count("STEP_RETRIED"), await read_spent(env)) == (11, 0)
 
 
 @with_and_without_stream

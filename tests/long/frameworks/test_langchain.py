@@ -29,7 +29,6 @@ from tests.fixtures.sdk.agent_runs import start_agent, until_end
 from tests.fixtures.sdk.virtually import virtually
 from tests.long.agents.table import OPENAI_MODEL
 from tests.long.frameworks.langchain_programs import HELLO, MODELS, ask, make
-from tests.long.frameworks.stage import ATTEMPTS
 
 MAIL = Call("mail", {"to": "ada"})
 
@@ -289,7 +288,7 @@ async def test_a_fallback_follows_a_failed_step_which_langchain_does_not_retry(s
     assert (await stage.compare(ask(make(beside=beside)))).outcome == "second"
 
 
-async def test_middleware_sees_a_tools_own_exception_and_otherwise_loom_retries(stage):
+async def test_middleware_sees_a_tools_own_exception_and_otherwise_the_tool_fails(stage):
     """`retry_on` names a class, which a StepFailed wouldn't match."""
 
     @tool
@@ -303,7 +302,7 @@ async def test_middleware_sees_a_tools_own_exception_and_otherwise_loom_retries(
 
     assert "ConnectionError" in (await stage.compare(ask(make(find, beside=[retry])))).outcome
     assert (await stage.play(ask(make(find)))).outcome.type_name == "StepFailed"
-    assert len(stage.effects) == ATTEMPTS
+    assert len(stage.effects) == 1
 
 
 async def test_sync_calls_in_the_workflow_block_before_any_request(stage):

@@ -26,7 +26,6 @@ from loom.worker.context import current_context
 from tests.fixtures.doubles.mock_provider import Call, Fail, Say, in_turn
 from tests.long.agents.table import OPENAI_MODEL
 from tests.long.frameworks.openai_programs import ask, make, run
-from tests.long.frameworks.stage import ATTEMPTS
 
 MAIL = Call("mail", {"to": "ada"})
 FAILED = "An error occurred while running the tool."
@@ -174,24 +173,24 @@ async def test_a_denial_reaches_the_model_and_without_approvals_the_caller_decid
 # Failures.
 
 
-def make_failing(stage, **options):
+def make_failing(stage, error=KeyError, **options):
     """Return a tool that always raises."""
 
     @function_tool(**options)
     async def find(order: int) -> str:
         stage.effects.append(order)
-        raise KeyError(order)
+        raise error(order)
 
     return find
 
 
-async def test_a_failing_tool_is_retried_and_then_the_model_gets_the_usual_text(stage):
-    """A KeyError often means that the model has made up an id, so it doesn't block."""
+async def test_a_failing_tool_runs_once_and_the_model_gets_the_usual_text(stage):
+    """The model may have made up the id, and can then try another."""
     stage.provider.script = in_turn(Call("find", {"order": 7}))
 
-    played = await stage.play(ask(make(tools=[make_failing(stage)])))
+    played = await stage.play(ask(make(tools=[make_failing(stage, RuntimeError)])))
 
-    assert (played.outcome, stage.effects) == (FAILED, [7] * ATTEMPTS)
+    assert (played.outcome, stage.effects) == (FAILED, [7])
 
 
 @pytest.mark.parametrize(
@@ -216,7 +215,7 @@ async def test_the_runs_formatter_gets_the_exception_itself(stage):
 @pytest.mark.parametrize("way", ["caller", "inner agent", "policy"])
 async def test_every_kind_of_approval_allows_one_call(stage, way):
     """The SDK overrules a policy if the tool would convert its arguments, but only for its own `on_invoke_tool`."""
-    tool = make_failing(stage, needs_approval=AsyncMock(return_value=False) if way == "policy" else True)
+    tool = make_failing(stage, RuntimeError, needs_approval=AsyncMock(return_value=False) if way == "policy" else True)
     helper = make("helper", tools=[tool])
     agent = make(tools=[helper.as_tool("help", "")]) if way == "inner agent" else helper
     stage.provider.script = by_agent(
