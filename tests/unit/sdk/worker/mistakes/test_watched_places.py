@@ -5,12 +5,13 @@ import asyncio
 import sys
 import threading
 import time
-from types import SimpleNamespace
+from types import FunctionType, SimpleNamespace
 from unittest.mock import patch
 
 import pytest
 
 import loom
+from loom.client.values.converter import encode_note
 from loom.kernel.text.events import why_blocked
 from loom.testing import Loom, run_virtually
 from loom.worker.mistakes import monitoring
@@ -168,3 +169,21 @@ def test_the_event_loop_reads_the_clock_unwatched():
 def test_mutant_that_takes_the_user_for_a_library_misses_the_clock():
     with rewrite_in_place(monitoring._is_for_itself, "or is_of_packages(frame.f_globals, _packages)", ""):
         assert (run(lambda: time.time()) is None) is (sys.version_info >= (3, 12))
+
+
+def list_watched_calls_of_note():
+    """Return the places that stay watched in a function of Loom that calls `str.replace`."""
+    run(dict)
+    copy = FunctionType(encode_note.__code__.replace(), encode_note.__globals__)  # Python hasn't reported its places
+    with patch.object(monitoring, "_reports_left", {}) as watched:
+        copy({"names": {"parameters": "id"}})
+    return [offset for code, offset in watched if code == id(copy.__code__)]
+
+
+def test_harmless_calls_of_loom_are_not_watched():
+    assert list_watched_calls_of_note() == []
+
+
+def test_mutant_that_takes_loom_for_a_library_watches_its_harmless_calls():
+    with rewrite_in_place(monitoring.is_of_loom, "return ", "return False and "):
+        assert bool(list_watched_calls_of_note()) is (sys.version_info >= (3, 12))

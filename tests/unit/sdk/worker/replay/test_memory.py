@@ -154,6 +154,44 @@ def test_a_cached_execution_keeps_no_argument_of_its_last_step():
     run_virtually(play)
 
 
+@loom.step
+async def refund(cart: Cart) -> None:
+    pass
+
+
+ENDING = {
+    "step": lambda ctx: price(Cart([1])),
+    "undo": lambda ctx: price.options(undo=refund)(Cart([1])),
+    "map": lambda ctx: ctx.map(price, [Cart([1]), Cart([2])]),
+}
+
+
+@pytest.mark.parametrize("work", ENDING)
+def test_an_ended_run_is_freed_without_the_garbage_collector(work):
+    """A cycle makes each short workflow slower, because its memory isn't used again while it is in the CPU's caches."""
+    loops = []
+
+    @loom.workflow
+    async def job(ctx):
+        loops.append(weakref.ref(asyncio.get_running_loop()))
+        await ENDING[work](ctx)
+
+    async def play():
+        async with Loom() as env:
+            env.work(job)
+            await env.client.start(job.options(id="w"))
+            await env.until("w", "completed")
+            await asyncio.sleep(1)
+
+            assert loops[0]() is None
+
+    gc.disable()
+    try:
+        run_virtually(play)
+    finally:
+        gc.enable()
+
+
 def test_a_future_a_handle_and_a_key_keep_their_results():
     async def work(ctx):
         step, child = load(), await ctx.start_child(loader)
@@ -255,6 +293,12 @@ MUTANTS = {
         "recent_arguments.clear()",
         "recent_arguments",
         lambda _: test_a_cached_execution_keeps_no_argument_of_its_last_step(),
+    ),
+    "the commands keep the debts": (
+        WorkflowState.close,
+        "self.commands.on_payment = None",
+        "pass",
+        lambda _: test_an_ended_run_is_freed_without_the_garbage_collector("step"),
     ),
     "a final step keeps its undo": (Debts.apply_changes, "DebtState.FINAL,", "None,", freeing("final step")),
     "a child's result stays": (WorkflowState.hand_over, "key in self.own_keys", "False", freeing("child")),

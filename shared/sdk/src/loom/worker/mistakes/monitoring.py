@@ -18,9 +18,9 @@ from types import BuiltinFunctionType, CodeType, FrameType, FunctionType, Method
 from typing import Any, TypeVar
 
 from loom.worker.mistakes.findings import Findings
-from loom.worker.mistakes.own_code import is_of_packages, name_module
-from loom.worker.mistakes.unsafe_calls import NAMES, Unsafe, look_up_built_in, look_up_function
-from loom.worker.mistakes.watcher import AWAIT_NAMES, ENTRIES, FOR_WORKFLOWS, STOPS_MAX, Watcher
+from loom.worker.mistakes.own_code import is_of_loom, is_of_packages, name_module
+from loom.worker.mistakes.unsafe_calls import FOR_WORKFLOWS, NAMES, Unsafe, look_up_built_in, look_up_function
+from loom.worker.mistakes.watcher import AWAIT_NAMES, ENTRIES, STOPS_MAX, Watcher
 
 T = TypeVar("T")
 
@@ -89,6 +89,7 @@ def _on_call(code: CodeType, offset: int, called: Any, first: Any) -> object:
     frame, name = sys._getframe(1), _read_name(called)
     if name_module(frame).startswith(FOR_WORKFLOWS):
         return _monitoring.DISABLE
+    kind = None
     if name in NAMES and type(called) in _BUILT_IN:
         bound = called if type(called) is BuiltinFunctionType else called.__get__(first)
         kind = look_up_built_in(bound)
@@ -98,6 +99,9 @@ def _on_call(code: CodeType, offset: int, called: Any, first: Any) -> object:
             _running.watcher.observe(frame, "c_call", bound)
         elif kind:
             _reports_left[place] = math.inf
+    if kind is None and place not in _reports_left and is_of_loom(frame):
+        # Loom has many harmless calls with a name from the table, such as `replace`. They would slow a new worker.
+        return _monitoring.DISABLE
     if name in NAMES or place in _reports_left or _may_call_another(frame, offset, name):
         return _count_report(place)
     return _monitoring.DISABLE

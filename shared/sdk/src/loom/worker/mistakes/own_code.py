@@ -52,6 +52,11 @@ class OwnCode:
         return make_location(self.code, self.code.co_firstlineno) if self.code and self.package != "loom" else None
 
 
+def is_of_loom(frame: FrameType) -> bool:
+    """Return whether the frame runs Loom's own code."""
+    return name_module(frame).partition(".")[0] in _OF_LOOM
+
+
 def is_of_packages(variables: Mapping[str, Any], packages: Container[str]) -> bool:
     """Return whether the module with these global variables is in one of the packages, or isn't installed."""
     package, file = str(variables.get("__name__", "")).partition(".")[0], variables.get("__file__")

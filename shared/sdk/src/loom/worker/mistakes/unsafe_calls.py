@@ -71,6 +71,9 @@ _KINDS = {(package, name): kind for kind, ps, names in _TABLE for package in ps.
 
 NAMES = frozenset(name for _, name in _KINDS)
 
+FOR_WORKFLOWS = ("loom.worker.", "loom.agents.")
+"""The modules of Loom that a workflow function may call."""
+
 WRAPPERS = (
     *("random.", "secrets.", "uuid.", "django.utils.timezone.", "django.utils.crypto."),
     *("nanoid.", "shortuuid.", "ulid.", "uuid6.", "faker."),
@@ -96,14 +99,15 @@ _TIME_AT = {"localtime": 0, "gmtime": 0, "ctime": 0, "asctime": 0, "strftime": 1
 def classify_function(frame: FrameType) -> Unsafe | None:
     """Return the kind of the Python function that begins in this frame, or None if the function is safe."""
     kind = look_up_function(frame)
-    if kind is CLIENT and name_module(frame).startswith("loom.agents."):  # `PlainAgent.ask` makes a step
-        return None
     return None if kind is RANDOM and frame.f_locals.get("a") is not None else kind  # `a` is the seed
 
 
 def look_up_function(frame: FrameType) -> Unsafe | None:
     """Return the kind that the frame's function has in the table. Some calls of it may still be safe."""
-    return _KINDS.get((name_module(frame).partition(".")[0], frame.f_code.co_name))
+    module = name_module(frame)
+    if module.startswith(FOR_WORKFLOWS):  # `PlainAgent.ask` and `Commands.ask` make steps
+        return None
+    return _KINDS.get((module.partition(".")[0], frame.f_code.co_name))
 
 
 def classify_built_in(called: Any, caller: FrameType) -> Unsafe | None:

@@ -16,13 +16,12 @@ from loom.worker.mistakes import missing_awaits, replay_flag
 from loom.worker.mistakes.finalizers import is_collecting
 from loom.worker.mistakes.findings import UNCHECKED, Findings, warn
 from loom.worker.mistakes.own_code import name_module
-from loom.worker.mistakes.unsafe_calls import NAMES, QUIET, Unsafe, classify_built_in, classify_function
+from loom.worker.mistakes.unsafe_calls import FOR_WORKFLOWS, NAMES, QUIET, Unsafe, classify_built_in, classify_function
 
 T = TypeVar("T")
 
 STOPS_MAX = 100  # afterwards the code runs unwatched, or a loop that catches everything would block its worker for ever
 
-FOR_WORKFLOWS = ("loom.worker.", "loom.agents.")
 _ON_DROP = "_warn_unawaited_coroutine"  # Python calls this function for a coroutine that never ran
 AWAIT_NAMES = {_ON_DROP, "gather"}
 _PYTHON_NAMES = NAMES | AWAIT_NAMES
