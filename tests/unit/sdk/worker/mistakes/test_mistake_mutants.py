@@ -9,7 +9,7 @@ from loom.errors import ExecutionFailed
 from loom.worker.attempts import failures
 from loom.worker.commands import patches
 from loom.worker.event_loop.loop import WorkflowLoop
-from loom.worker.mistakes import missing_awaits, watcher
+from loom.worker.mistakes import code_caches, missing_awaits, watcher
 from loom.worker.mistakes.findings import Findings
 from loom.worker.mistakes.sources import Source
 from loom.worker.mistakes.unsafe_calls import Unsafe
@@ -85,12 +85,11 @@ MUTANTS = [
 @pytest.mark.parametrize(("function", "old", "new", "check"), MUTANTS, ids=[each[1] for each in MUTANTS])
 def test_mutant_is_caught(function, old, new, check, world):  # noqa: F811 - the fixture
     """The checks pass on the real code as tests of their own."""
-    missing_awaits._find_use.cache_clear()
+    code_caches._open_facts.cache_clear()
     if sys.version_info >= (3, 12):
         sys.monitoring.restart_events()  # the real code may have turned off the place that the mutant gets wrong
     try:
         with rewrite_in_place(function, old, new), pytest.raises((AssertionError, ExecutionFailed)):
             check(world)
     finally:
-        missing_awaits._find_use.cache_clear()
-        missing_awaits._list_variables.cache_clear()
+        code_caches._open_facts.cache_clear()

@@ -8,12 +8,12 @@ from __future__ import annotations
 import ast
 import traceback
 from collections.abc import Iterator
-from functools import lru_cache
 from types import CodeType, FrameType
 from typing import NamedTuple
 
 from loom.errors import ChildFailed, ExecutionFailed, MessageTimeout, StepFailed
 from loom.kernel.text.tracebacks import Frame
+from loom.worker.mistakes.code_caches import cache_by_code
 from loom.worker.mistakes.own_code import OwnCode, make_location
 from loom.worker.mistakes.sources import evaluate, read_source
 
@@ -44,7 +44,7 @@ def list_missed(error: BaseException, own: OwnCode) -> Iterator[Miss]:
 
 
 def _locate_missed(failed: BaseException, frame: FrameType, line: int) -> Miss | None:
-    clauses = _list_handlers(frame.f_code, line, frame.f_code.co_filename)
+    clauses = _list_handlers(frame.f_code, line)
     for clause in clauses:
         if _catches(clause, failed, frame):
             return None
@@ -137,10 +137,10 @@ def _covers(cls: type[BaseException], name: str) -> bool:
     )
 
 
-@lru_cache(maxsize=4096)
-def _list_handlers(code: CodeType, line: int, file: str) -> list[_Clause]:
+@cache_by_code
+def _list_handlers(code: CodeType, line: int) -> list[_Clause]:
     """Return the clauses around a line, the innermost first."""
-    source, found = read_source(file), []
+    source, found = read_source(code.co_filename), []
     for parent, child in source.walk_outwards(source.locate_statement(line)):
         if isinstance(parent, ast.Try | ast.TryStar) and child in parent.body:
             found += [_Clause(_split(handler.type), parent) for handler in parent.handlers]

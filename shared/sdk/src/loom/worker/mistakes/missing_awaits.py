@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import ast
 import inspect
-from functools import lru_cache
 from types import CodeType, CoroutineType, FrameType
 from typing import Any
 
 from loom.kernel.text.tracebacks import Frame
+from loom.worker.mistakes.code_caches import cache_by_code
 from loom.worker.mistakes.findings import Findings, Mistake
 from loom.worker.mistakes.own_code import make_location, name_module, walk_callers
 from loom.worker.mistakes.sources import Use, read_source
@@ -27,7 +27,7 @@ def check_future(findings: Findings, frame: FrameType | None, *, may_be_dropped:
     kind: type = ast.Call
     while frame is not None and findings.own.has(frame):
         code = frame.f_code
-        use = _find_use(kind, code, frame.f_lasti, code.co_filename)
+        use = _find_use(code, frame.f_lasti, kind)
         if use is Use.AS_VALUE or (use is Use.DROPPED and not may_be_dropped):
             findings.report(
                 Mistake(_AS_VALUE if use is Use.AS_VALUE else _DROPPED), make_location(code, frame.f_lineno)
@@ -42,7 +42,7 @@ def check_child(findings: Findings, frame: FrameType | None) -> None:
     if (frame := _locate_caller(frame)) is None:
         return
     code = frame.f_code
-    if findings.own.has(frame) and _drops_result(code, frame.f_lasti, code.co_filename):
+    if findings.own.has(frame) and _drops_result(code, frame.f_lasti):
         findings.report(Mistake(_ORPHAN), make_location(code, frame.f_lineno))
 
 
@@ -56,7 +56,7 @@ def check_dropped(findings: Findings, frame: FrameType, coroutine: CoroutineType
 
 def check_variables(findings: Findings, frame: FrameType) -> None:
     """Report a coroutine in a variable of this frame that the code can never await."""
-    for name, line in _list_variables(frame.f_code, frame.f_code.co_filename):
+    for name, line in _list_variables(frame.f_code):
         value = frame.f_locals.get(name)
         if type(value) is CoroutineType and inspect.getcoroutinestate(value) == inspect.CORO_CREATED:
             _report_coroutine(findings, frame.f_code, line, value)
@@ -64,7 +64,7 @@ def check_variables(findings: Findings, frame: FrameType) -> None:
 
 def is_statement(frame: FrameType) -> bool:
     """Return whether the source shows that this frame ignores the result of its running call."""
-    return _find_use(ast.Call, frame.f_code, frame.f_lasti, frame.f_code.co_filename) is Use.DROPPED
+    return _find_use(frame.f_code, frame.f_lasti, ast.Call) is Use.DROPPED
 
 
 def locate_blind_wait(frame: FrameType) -> Frame | None:
@@ -99,23 +99,20 @@ def _report_coroutine(findings: Findings, code: CodeType, line: int, coroutine: 
     findings.report(Mistake(text), make_location(code, line))
 
 
-# Equal code in two files has the same hash, so the caches also get the file.
-
-
-@lru_cache(maxsize=8192)
-def _find_use(kind: type[ast.Call | ast.Await], code: CodeType, offset: int, file: str) -> Use:
-    source = read_source(file)
+@cache_by_code
+def _find_use(code: CodeType, offset: int, kind: type[ast.Call | ast.Await]) -> Use:
+    source = read_source(code.co_filename)
     node = source.locate(kind, code, offset)
     return Use.OTHER if node is None else source.find_use(node)
 
 
-@lru_cache(maxsize=4096)
-def _drops_result(code: CodeType, offset: int, file: str) -> bool:
-    source = read_source(file)
+@cache_by_code
+def _drops_result(code: CodeType, offset: int) -> bool:
+    source = read_source(code.co_filename)
     call = source.locate(ast.Call, code, offset)
     return call is not None and source.find_use_after_await(call) is Use.DROPPED
 
 
-@lru_cache(maxsize=4096)
-def _list_variables(code: CodeType, file: str) -> list[tuple[str, int]]:
-    return [(name, call.lineno) for call, name in read_source(file).list_misused(code) if name]
+@cache_by_code
+def _list_variables(code: CodeType) -> list[tuple[str, int]]:
+    return [(name, call.lineno) for call, name in read_source(code.co_filename).list_misused(code) if name]

@@ -12,11 +12,12 @@ import math
 import sys
 import threading
 from collections.abc import Callable
-from functools import cache, lru_cache
+from functools import cache
 from inspect import CO_COROUTINE
 from types import BuiltinFunctionType, CodeType, FrameType, FunctionType, MethodDescriptorType, MethodType
 from typing import Any, TypeVar
 
+from loom.worker.mistakes.code_caches import cache_by_code
 from loom.worker.mistakes.findings import Findings
 from loom.worker.mistakes.own_code import is_of_loom, is_of_packages, name_module
 from loom.worker.mistakes.unsafe_calls import FOR_WORKFLOWS, NAMES, Unsafe, look_up_built_in, look_up_function
@@ -84,7 +85,8 @@ ENTRIES.append(MonitoringWatcher.call.__code__)
 
 def _on_call(code: CodeType, offset: int, called: Any, first: Any) -> object:
     place = (id(code), offset)
-    if _running.watcher is None and _reports_left.get(place) == math.inf:
+    may_be_unsafe = _running.watcher is not None and type(called) in _BUILT_IN  # `_on_start` sees Python's functions
+    if not may_be_unsafe and _reports_left.get(place) == math.inf:
         return None
     frame, name = sys._getframe(1), _read_name(called)
     if name_module(frame).startswith(FOR_WORKFLOWS):
@@ -162,7 +164,7 @@ def _may_call_another(frame: FrameType, offset: int, name: str | None) -> bool:
     return is_of_packages(frame.f_globals, _packages) and name not in _list_spelled(frame.f_code).get(offset, ())
 
 
-@lru_cache(maxsize=256)
+@cache_by_code
 def _list_spelled(code: CodeType) -> dict[int, list[str]]:
     """Return the name that each call spells out, by its offset: `b` for `a.b()`, and none for a local variable."""
     loaded: dict[object, list[str]] = {}

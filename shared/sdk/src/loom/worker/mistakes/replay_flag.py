@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import ast
 from collections.abc import Iterator
-from functools import lru_cache
 from types import CodeType, FrameType
 
+from loom.worker.mistakes.code_caches import cache_by_code
 from loom.worker.mistakes.findings import Findings, Mistake
 from loom.worker.mistakes.own_code import make_location, walk_callers
 from loom.worker.mistakes.sources import read_source
@@ -22,13 +22,13 @@ def check_command(findings: Findings, frame: FrameType | None) -> None:
     """Report the command that Loom makes in this frame, if the flag decides on its call or its arguments."""
     for caller in filter(findings.own.has, walk_callers(frame)):
         code = caller.f_code
-        if _depends(code, caller.f_lasti, code.co_filename):
+        if _depends(code, caller.f_lasti):
             findings.report(Mistake(_DEPENDS), make_location(code, caller.f_lineno))
 
 
-@lru_cache(maxsize=4096)
-def _depends(code: CodeType, offset: int, file: str) -> bool:
-    source = read_source(file)
+@cache_by_code
+def _depends(code: CodeType, offset: int) -> bool:
+    source = read_source(code.co_filename)
     call = source.locate(ast.Call, code, offset)  # none in the callers of a helper, which may pass the flag on
     around = list(source.walk_outwards(call or source.locate(ast.Await, code, offset)))
     names = _list_copies(around[-1][0]) if around else set()
