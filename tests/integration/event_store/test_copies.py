@@ -5,6 +5,7 @@ import io
 import subprocess
 from contextlib import asynccontextmanager
 
+import asyncpg
 import pytest
 
 import loom
@@ -182,3 +183,20 @@ async def test_a_restored_database_has_copies_of_its_own(postgres, production):
         assert await fetch(url, sequence) != before
         async with copy_of(postgres, restored) as staging:
             assert await is_copy(postgres.database_url(staging))
+
+
+@pytest.mark.parametrize("is_mutant", [False, True])
+async def test_an_open_connection_notices_that_its_database_has_become_a_copy(production, is_mutant):
+    """The mutant remembers its first answer for the whole session, instead of the transaction."""
+    connection = await asyncpg.connect(production.owner)
+    try:
+        if is_mutant:
+            source = await connection.fetchval("SELECT pg_get_functiondef('event_store.is_copy'::regproc)")
+            await connection.execute(source.replace("'on', true)", "'on', false)"))
+        assert not await connection.fetchval("SELECT event_store.is_copy()")
+
+        await connection.execute("UPDATE event_store.store SET home = 'another database'")
+
+        assert await connection.fetchval("SELECT event_store.is_copy()") is not is_mutant
+    finally:
+        await connection.close()

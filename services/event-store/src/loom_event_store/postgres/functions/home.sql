@@ -14,7 +14,16 @@ $$;
 CREATE OR REPLACE FUNCTION event_store.is_copy() RETURNS boolean
 LANGUAGE plpgsql STABLE AS $$
 BEGIN
-    RETURN (SELECT home <> event_store.this_database() FROM event_store.store) IS TRUE;
+    IF current_setting('loom.is_home', true) = 'on' THEN
+        RETURN false;
+    END IF;
+    IF (SELECT home <> event_store.this_database() FROM event_store.store) THEN
+        RETURN true;
+    END IF;
+    -- A claim asks for each of its executions (ADR 13). The answer only lasts for the transaction, because a dump may be
+    -- restored under an open connection.
+    PERFORM set_config('loom.is_home', 'on', true);
+    RETURN false;
 END
 $$;
 
