@@ -187,3 +187,31 @@ def test_harmless_calls_of_loom_are_not_watched():
 def test_mutant_that_takes_loom_for_a_library_watches_its_harmless_calls():
     with rewrite_in_place(monitoring.is_of_loom, "return ", "return False and "):
         assert bool(list_watched_calls_of_note()) is (sys.version_info >= (3, 12))
+
+
+def test_a_write_without_a_buffer_works_in_the_application_and_blocks_a_workflow(tmp_path):
+    """Binding such a method can crash Python 3.12, so the drill `versions` also writes without a buffer there."""
+    run(dict)
+    with (tmp_path / "ledger").open("wb", buffering=0) as ledger:
+        ledger.write(b"application")
+        reason = run(lambda: ledger.write(b"workflow"))
+
+    assert "a change of a file" in reason
+    assert (tmp_path / "ledger").read_bytes() == b"application"
+
+
+@pytest.mark.parametrize("call", ["str.replace()", "str.replace(None, 'a', 'b')", "str.replace(*[])"])
+def test_a_wrong_call_of_a_method_keeps_its_error(call):
+    run(dict)
+
+    with pytest.raises(TypeError, match=r"needs an argument|doesn't apply to a 'NoneType' object"):
+        eval(call)  # new code, which Python reports
+
+
+def test_mutant_that_binds_each_method_changes_the_error():
+    with rewrite_in_place(monitoring._bind_built_in, "not issubclass(type(first), called.__objclass__)", "False"):
+        run(dict)
+        with pytest.raises(TypeError) as raised:
+            eval("str.replace()")
+
+    assert ("needs an argument" in str(raised.value)) is (sys.version_info < (3, 12))

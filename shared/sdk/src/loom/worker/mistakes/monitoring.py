@@ -92,8 +92,7 @@ def _on_call(code: CodeType, offset: int, called: Any, first: Any) -> object:
     if name_module(frame).startswith(FOR_WORKFLOWS):
         return _monitoring.DISABLE
     kind = None
-    if name in NAMES and type(called) in _BUILT_IN:
-        bound = called if type(called) is BuiltinFunctionType else called.__get__(first)
+    if name in NAMES and (bound := _bind_built_in(called, first)):
         kind = look_up_built_in(bound)
         if kind and place not in _reports_left and _is_for_itself(kind, frame):
             return _monitoring.DISABLE
@@ -149,6 +148,19 @@ def _read_name(called: Any) -> str | None:
     """Other objects aren't asked, because a proxy or a mock would react to that."""
     function = called.__func__ if type(called) is MethodType else called
     return function.__name__ if type(function) in _NAMED or issubclass(type(function), type) else None
+
+
+def _bind_built_in(called: Any, first: Any) -> Any:
+    """Return a function in C with its object, or None if the call has no such function."""
+    if type(called) is BuiltinFunctionType:
+        return called
+    if type(called) is not MethodDescriptorType:
+        return None
+    if not issubclass(type(first), called.__objclass__):
+        # The call is about to raise a TypeError, and binding would replace it by a confusing one.
+        return None
+    # Without the type, Python 3.12 and early versions of 3.13 crash for some methods, such as `FileIO.write`.
+    return called.__get__(first, type(first))
 
 
 def _is_for_itself(kind: Unsafe, frame: FrameType) -> bool:
