@@ -60,6 +60,7 @@ AGENT_TESTS = (*FRAMEWORK_TESTS, "tests/long/agents")  # the whole drill `agents
 ENVIRONMENTS = {
     "oldest-sdk": Environment(OLDEST, "lowest-direct", ()),  # extras would raise the lowest versions of the SDK
     "oldest": Environment(OLDEST, "lowest-direct", EXTRAS),
+    "first-monitoring": Environment("3.12", "highest", ()),  # the watcher of mistakes has met a bug of this Python
     "newest": Environment(NEWEST, "highest", EXTRAS),
     "oldest-agents": Environment(OLDEST, "lowest-direct", ALL_EXTRAS, AGENT_TESTS),
     "newest-agents": Environment(OLDEST, "highest", ALL_EXTRAS, AGENT_TESTS),

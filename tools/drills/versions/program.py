@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import json
+import os
 import sys
 
 from opentelemetry import metrics, trace
@@ -47,6 +48,8 @@ if __name__ == "__main__":
     trace.set_tracer_provider(provider)
     metrics.set_meter_provider(MeterProvider([reader]))
     result = asyncio.run(run_hello(sys.argv[1]))
+    with open(os.devnull, "wb", buffering=0) as unbuffered:
+        unbuffered.write(b"The watcher of mistakes sees this call, and must not crash Python 3.12 at it.")
     data = reader.get_metrics_data()
     scopes = [scope for resource in (data.resource_metrics if data else ()) for scope in resource.scope_metrics]
     spans = sorted({span.name for span in exporter.get_finished_spans()})
