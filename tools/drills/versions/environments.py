@@ -27,13 +27,18 @@ CHOSEN = "chosen.txt"  # the resolved versions as constraints, so that the tools
 TEST_TOOLS = ("pytest", "pytest-asyncio", "pytest-timeout", "pytest-xdist", "hypothesis", "httpx", "sniffio")
 TEST_LIBRARIES = (
     "alembic",
+    "botocore",
     "cryptography",
     "django",
+    "flask",
     "jsonschema",
     "numpy",
     "pandas",
     "psycopg[binary]",
     "psycopg2-binary",
+    "redis",
+    "requests",
+    "sentry-sdk",
     "sqlalchemy[asyncio]",
     "werkzeug",
 )
