@@ -168,14 +168,20 @@ def guard_process_state() -> None:
         _wrap_in_os(name, lambda guard, _, *args, **kwargs: guard.check_directory(*args, *kwargs.values()))
     _wrap_in_os("putenv", lambda guard, caller, *pair: guard.check_variable(*map(os.fsdecode, pair), caller))
     _wrap_in_os("unsetenv", lambda guard, caller, name: guard.check_removal(os.fsdecode(name), caller))
+    _wrap_in_os("_clearenv", _check_clearing)  # from Python 3.15 on, `os.environ.clear()` doesn't call `unsetenv`
     for redirect in (contextlib.redirect_stdout, contextlib.redirect_stderr):
         enter = _wrap(redirect.__enter__, lambda guard, caller, manager: guard.check_stream(manager._stream, caller))
         setattr(redirect, "__enter__", enter)  # noqa: B010 - type checkers refuse the assignment
 
 
+def _check_clearing(guard: ProcessGuard, caller: FrameType) -> None:
+    for name in os.environ:
+        guard.check_removal(name, caller)
+
+
 def _wrap_in_os(name: str, check: Callable[..., None]) -> None:
     original = getattr(os, name, None)
-    if original is None:  # Windows has no fchdir
+    if original is None:  # Windows has no fchdir, and older Pythons have no _clearenv
         return
     guarded = _wrap(original, check)
     guarded.__module__ = "os"  # where pickle finds it
