@@ -17,9 +17,15 @@ FILES_AT_ONCE = 30
 
 _BACKSLASHES = "it expects a Path to be stored as `str` prints it"
 LEFT_OUT = {
+    "client/values/test_columns.py::test_a_path_or_a_private_attribute_does_not_leave_its_models_to_the_walk[path]": (
+        "only the paths of Unix have a column"
+    ),
     "client/values/test_values_arrive.py::test_values_keep_the_json_of_earlier_releases[WindowsPath]": _BACKSLASHES,
     "client/values/test_values_law.py::test_generated_values_arrive_with_their_type_and_data": _BACKSLASHES,
     "client/values/test_windows_paths.py::test_other_backslashes_stay": _BACKSLASHES,
+    "worker/step_calls/test_shared_state.py::test_a_change_that_is_the_same_for_all_jobs_goes_on[fork]": (
+        "Windows can't fork"
+    ),
     "worker/test_process_parts.py::test_the_containers_limit_counts_and_not_the_nodes_cores": "only Linux has cgroups",
 }
 """Single tests that can't pass on Windows, each with the reason."""
