@@ -17,6 +17,7 @@ from tests.compatibility.surface.facts import collect, list_breaks
 from tests.compatibility.surface.parts import PARTS
 from tests.compatibility.surface.python import list_members
 from tests.fixtures.paths import ROOT
+from tools.bench.last_release import VERSION
 
 BREAKS = tomllib.loads((LAST_RELEASE / "breaks.toml").read_text("utf-8"))
 
@@ -72,8 +73,8 @@ def test_a_new_member_of_a_call_stays_out_of_requests_that_lack_it() -> None:
 
 
 def test_each_break_has_its_upgrade_step() -> None:
-    """Users only learn of a break from the changelog's newest part."""
-    newest = (ROOT / "CHANGELOG.md").read_text("utf-8").split("\n## ")[1]
+    """Users only learn of a break from the changelog since the last release. That part may have its date already."""
+    newest, _ = (ROOT / "CHANGELOG.md").read_text("utf-8").split(f"\n## {VERSION} ")
 
     assert [name for name, each in BREAKS.items() if each["step"] not in " ".join(newest.split())] == []
 
