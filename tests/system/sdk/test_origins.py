@@ -5,14 +5,17 @@ second part tells the stories of docs/jobs/incidents.md, with the workers runnin
 """
 # ruff: noqa: D103 - the names of the tests say what they check
 
+import time
 from collections import Counter
 from datetime import UTC, datetime
+from functools import partial
 
 import pytest
 
 import loom
 from loom.errors import TooLarge
 from loom.kernel import calls as c
+from tests.fixtures.sdk import origins
 from tests.fixtures.sdk.origins import LARGE, ORIGINS, WORLD, flatten, once_each, open_shop, open_site
 from tests.fixtures.stack import running_stack
 from tests.fixtures.waiting import until
@@ -64,6 +67,22 @@ async def test_timeout_counts_from_the_enqueue(shop):
         await shop.await_states(ids, "timed-out")
 
     assert WORLD.attempts == []
+
+
+@pytest.mark.parametrize("origin", ["bulk", "transaction"])
+async def test_timeout_counts_while_a_block_holds_the_job(shop, origin, monkeypatch):
+    monkeypatch.setattr(origins, "enqueue_all", partial(enqueue_and_linger, origins.enqueue_all))
+    ids = {origin: await shop.enqueue(origin, [(origin, {"timeout": 1})])}
+
+    head = await shop.client.get(ids[origin][0])
+
+    assert head.deadline_at < await shop.read_now()
+
+
+def enqueue_and_linger(enqueue_all, orders):
+    ids = enqueue_all(orders)
+    time.sleep(1.1)
+    return ids
 
 
 @pytest.mark.parametrize("option", ["delay", "debounce"])
@@ -139,7 +158,7 @@ async def test_each_filter_selects_the_same_jobs(shop):
 
 
 async def test_start_time_of_a_late_delivery_is_that_of_the_enqueue(shop, monkeypatch):
-    monkeypatch.setattr("loom.outbox.relay.LATE_MS", 1)
+    monkeypatch.setattr("loom.client.dated_starts.LATE_MS", 1)
     ids = await shop.enqueue_each(lambda origin: [(origin, {})])
     await shop.await_time(1.5)  # the services' relay looks once a second
     between = datetime.now(UTC)

@@ -52,17 +52,18 @@ def read_ledger(folder):
 
 
 @pytest.mark.exhaustive
-async def test_poison_jobs_are_blocked_and_run_once_after_the_fix(shop, tmp_path):
+@pytest.mark.parametrize("workers", ["running", "stopped"])
+async def test_poison_jobs_are_blocked_and_run_once_after_the_fix(shop, tmp_path, workers):
     (tmp_path / "poisoned").touch()
-    ids = await shop.enqueue_each(lambda origin: [(origin, {})])
-    await shop.relay()
 
     with ExitStack() as processes:
-        worker = processes.enter_context(open_process(shop, tmp_path))
+        worker = processes.enter_context(open_process(shop, tmp_path)) if workers == "running" else None
+        ids = await shop.enqueue_each(lambda origin: [(origin, {})])
+        await shop.relay()
 
         async def list_blocked():
             nonlocal worker
-            if worker.poll() is not None:
+            if worker is None or worker.poll() is not None:
                 worker = processes.enter_context(open_process(shop, tmp_path))
             return await shop.list_ids(statuses=["blocked"])
 

@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import partial
+from time import monotonic
 
 from loom.client.deferred import check_start
 from loom.client.destinations import Destination, Work
@@ -36,6 +37,7 @@ class HeldStarts:
     def add(self, destination: Destination, start: PackedStart) -> str | None:
         """Hold the start, and return its execution's id. Return None if the block has ended."""
         id, keyed = fix_id(start, destination.namespace)
+        keyed.held_at = monotonic()
         with self._lock:
             if not self._is_open:
                 return None

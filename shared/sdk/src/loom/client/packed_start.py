@@ -3,12 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Collection
+from time import monotonic
 from typing import Any
 
 from loom.client.outgoing import START_OPTIONS
 from loom.client.values.converter import Converter, Packed
 from loom.client.workflow_ref import WorkflowRef
 from loom.kernel.model.heads import DEFAULT_QUEUE
+
+HELD_MIN_MS = 1_000  # a shorter wait isn't reported, because the store would then make each start of a batch on its own
 
 
 class PackedStart(WorkflowRef[..., Any]):
@@ -34,6 +37,12 @@ class PackedStart(WorkflowRef[..., Any]):
         workflow._check_group()
         converter = Converter(has_codec=has_codec, warns=False)
         self._input = workflow.pack_input(workflow.arrange_input(args, kwargs), converter, kwargs)
+        self.held_at: float | None = None
+        """The `monotonic` time since which a block holds the start."""
+
+    def _count_held_ms(self) -> int:
+        held_ms = 0 if self.held_at is None else round((monotonic() - self.held_at) * 1000)
+        return held_ms if held_ms >= HELD_MIN_MS else 0
 
     def pack_input(
         self, arguments: list[Any] | dict[str, Any], converter: Converter, keywords: Collection[str] = ()

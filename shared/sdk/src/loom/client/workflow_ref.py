@@ -189,6 +189,10 @@ class WorkflowRef(Generic[P, R]):
         """Return whether the workflow limits the open executions of each group."""
         return False
 
+    def _count_held_ms(self) -> int:
+        """Return for how long a block has held this start back."""
+        return 0
+
     def _check_group(self) -> None:
         if self.chosen.get("group") is None and self._needs_group():
             raise as_misuse(Invalid(explain_missing_group(self.name)))  # in a step, a retry wouldn't help

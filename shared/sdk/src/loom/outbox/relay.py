@@ -10,11 +10,12 @@ import logging
 from collections import defaultdict
 from collections.abc import Iterable
 from contextlib import AbstractAsyncContextManager
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from random import SystemRandom
 from typing import Any, NamedTuple, Protocol
 
 from loom import tracing
+from loom.client.dated_starts import start_as_of
 from loom.errors import Forbidden, InboxFull, Invalid, Refused, Unauthenticated
 from loom.ids import Namespace
 from loom.kernel import calls as c
@@ -32,7 +33,6 @@ ROUND_ROWS = 100
 ROUND_S = 20  # for the calls of one round; must stay below the timeouts in _TAKE_LOCK
 STATEMENTS_S = 10  # for the rest of a round; a server that has vanished doesn't close its connections
 POOL_S = 10  # to get a connection and to return it, for which a pool asks the server to reset it
-LATE_MS = 60_000  # a start that has waited so long keeps its time, even if it has no delay or timeout
 FULL_INBOX_S = 5  # until the relay tries the calls for a receiver again
 
 # One relay of a namespace works at a time. If it freezes, Postgres ends its session, and another one goes on.
@@ -217,23 +217,10 @@ class Delivery:
             raise Invalid(f"the start of {row.execution_id} in the same transaction was rejected: row {rejected_start}")
         with tracing.outbox_row(row.traceparent):
             for call in Entry.decode(row).list_calls():
-                if isinstance(call, c.Start) and _needs_date(call, waited_ms):
-                    await self._start_as_of(call, waited_ms)
+                if isinstance(call, c.Start):
+                    await start_as_of(self._store.ask, call, waited_ms)
                 else:
                     await self._store.ask(call)
-
-    async def _start_as_of(self, call: c.Start, waited_ms: int) -> None:
-        try:
-            await self._store.ask(replace(call, waited_ms=waited_ms))
-        except Invalid:
-            # A server of the previous release doesn't know this member, which must not cost the job.
-            await self._store.ask(call)
-
-
-def _needs_date(call: c.Start, waited_ms: int) -> bool:
-    """Return whether the wait matters. Postgres makes other starts in batches, which is much faster."""
-    has_times = any(ms is not None for ms in (call.delay_ms, call.timeout_ms, call.debounce_ms))
-    return waited_ms >= (1 if has_times else LATE_MS)
 
 
 def _is_rejection(error: Exception) -> bool:

@@ -8,12 +8,16 @@ from __future__ import annotations
 
 import json
 import logging
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from itertools import zip_longest
 
+from loom.client.dated_starts import start_as_of
 from loom.client.executions import Client
 from loom.client.held_starts import OF_TRANSACTION, HeldStarts
+from loom.client.packed_start import PackedStart
 from loom.errors import Fatal, Invalid, Refused
+from loom.kernel import calls as c
 from loom.kernel.model.raw_json import RawJson
 from loom.outbox.table import Entry, Row
 
@@ -39,12 +43,19 @@ def encode_rows(rows: list[Row]) -> RawJson:
     return RawJson(json.dumps([row._asdict() for row in rows]))
 
 
-async def deliver_rows(client: Client, rows: RawJson) -> None:
-    """Make the starts of a receipt in their order. Raises Fatal if Loom finds one of them invalid."""
-    for row in (Row(**members) for members in rows.parse()):
+async def deliver_rows(client: Client, rows: RawJson, starts: Sequence[PackedStart] = ()) -> None:
+    """Make the starts of a receipt in their order. Raises Fatal if Loom finds one of them invalid.
+
+    Only the worker that has committed has the `starts`, and knows for how long they have waited.
+    """
+    for members, start in zip_longest(rows.parse(), starts):
+        row = Row(**members)
         try:
             for call in Entry.decode(row).list_calls():
-                await client.store.ask(call)
+                if isinstance(call, c.Start) and start is not None:
+                    await start_as_of(client.store.ask, call, start._count_held_ms())
+                else:
+                    await client.store.ask(call)
         except Refused as error:
             # Another execution has the id or the key, and no further try would change that.
             logger.error("a step has committed, but its enqueue of %s was refused: %s", row.execution_id, error)

@@ -165,7 +165,7 @@ class Receipt:
             if await driver.order_commits():
                 _warn_of_other_connections(getattr(self.function, "__name__", "?"))
         if enqueued is not None:
-            await self._use_client(driver, functools.partial(deliver_rows, rows=enqueued))
+            await self._use_client(driver, functools.partial(deliver_rows, rows=enqueued, starts=held.list_starts()))
         return Committed(packed)
 
     async def _write_enqueued(self, driver: Driver, count: int, held: HeldStarts) -> RawJson:
