@@ -194,6 +194,7 @@ async def list_work(store):
     for kind in ("overdue", "satisfied", "cancels", "deadlines", "closes"):
         found[kind] = {due.execution.namespace for due in (await store.ask(c.ListDue(kind=kind))).items}
     found["schedules"] = {each.namespace for each in (await store.ask(c.ListDueSchedules())).items}
+    found["waitlists"] = {each.namespace for each in (await store.ask(c.ListDueWaitlists())).items}
     found["namespaces"] = set((await store.ask(c.ListNamespaces())).items)
     return found
 

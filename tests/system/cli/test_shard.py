@@ -132,6 +132,22 @@ async def test_split_waits_for_the_operator_to_promote(site):
     assert "east http://127.0.0.1:1/east gone" in " ".join(listed.split())
 
 
+async def test_only_the_new_shard_calls_the_tickets_of_a_moved_namespace(site):
+    code, printed = await site.split("--yes")
+    assert code == 0, printed
+    moved = EventStoreDatabase(
+        *(site.standby.database_url(site.name, user) for user in ("keeper", "loom_app")), site.name
+    )
+
+    async with on_postgres("postgres", moved) as east:
+        for subject, namespace in ((site.subject, "kept"), (east, "gone")):
+            await subject.pass_time(1_000)
+            (waitlist,) = (await subject.store.ask(c.ListDueWaitlists())).items
+            called = await subject.store.ask(c.CallTickets(namespace=waitlist.namespace, rate="api", key=waitlist.key))
+
+            assert [park.execution.namespace for park in called.parks] == [namespace]
+
+
 async def test_split_survives_a_crash_and_swapped_urls_at_every_step(site):
     """I75: after its promotion, the copy has the same name and rows as its source."""
     await site.check_refused("the same database", standby=site.server)

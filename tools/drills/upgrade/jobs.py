@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import subprocess
 import sys
+from bisect import bisect_left
 from collections import Counter
 from collections.abc import Callable
 from pathlib import Path
@@ -17,7 +18,7 @@ from tests.fixtures.postgres import Postgres, running_postgres
 from tools.drills.findings import Findings
 from tools.drills.upgrade.clocks import advance_database
 from tools.drills.upgrade.course import list_faults
-from tools.drills.upgrade.jobs_program import ACCEPTED, DONE
+from tools.drills.upgrade.jobs_program import ACCEPTED, CALLED, DONE, RATE
 from tools.drills.upgrade.releases import Release
 from tools.drills.waiting import wait_for
 
@@ -25,6 +26,7 @@ PROGRAM = str(Path(__file__).with_name("jobs_program.py"))
 LOOM = ("-m", "loom_cli")
 JOBS = 20  # in each phase, for each pair of a web process and a worker
 PHASE_S = 120.0
+WINDOW_S = 10  # in which the rate is checked; in a shorter one, a late call would count against the next permits
 PAIRS = [(web, worker) for web in ("old-web", "new-web") for worker in ("old-worker", "new-worker")]
 
 
@@ -53,7 +55,7 @@ class _Upgrade:
         self._say = say
         self._running: dict[str, subprocess.Popen[bytes]] = {}
         self.violations: list[str] = []
-        for ledger in (ACCEPTED, DONE):
+        for ledger in (ACCEPTED, DONE, CALLED):
             (folder / ledger).touch()
 
     async def go_through(self) -> None:
@@ -105,10 +107,19 @@ class _Upgrade:
             *self.violations,
             *(f"job {number} of the {web} never ran" for web, number in self._list_lost()),
             *(f"job {number} of the {web} ran {times} times" for (web, number), times in runs.items() if times > 1),
+            *self._list_excesses(),
             *list_faults(self._folder),
         ]
         counts = Counter({names[pair]: number for pair, number in self._count_pairs().items()})
         return Findings(tuple(names.values()), counts, violations)
+
+    def _list_excesses(self) -> list[str]:
+        """The workers of both versions must keep the rate together."""
+        times = sorted(float(at) for at, _ in self._read(CALLED))
+        most = max((bisect_left(times, at + WINDOW_S) - first for first, at in enumerate(times)), default=0)
+        workers = Counter(worker for _, worker in self._read(CALLED))
+        self._say(f"calls at a rate of {RATE} a second: {dict(workers)}, and at most {most} in {WINDOW_S} s")
+        return [f"{most} calls in {WINDOW_S} s have exceeded the rate"] if most > RATE * (WINDOW_S + 1) else []
 
     def kill(self) -> None:
         """End the processes that a failed course has left."""

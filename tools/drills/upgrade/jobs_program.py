@@ -1,6 +1,6 @@
 """A job for `loom run`, and a web process that enqueues it until SIGTERM. Both releases run this file.
 
-UPGRADE_NAME names the process. Both ledgers are in the current folder.
+UPGRADE_NAME names the process. The ledgers are in the current folder.
 """
 
 import os
@@ -12,7 +12,8 @@ from pathlib import Path
 
 import loom
 
-ACCEPTED, DONE = "accepted.txt", "done.txt"
+ACCEPTED, DONE, CALLED = "accepted.txt", "done.txt", "called.txt"
+RATE = 5  # calls a second; a single web process enqueues more, so that these jobs wait
 EVERY_S = 0.05
 
 
@@ -27,13 +28,20 @@ def mail(web: str, number: int) -> None:
     _note(DONE, f"{web} {number} {os.environ['UPGRADE_NAME']}")
 
 
+@loom.job(rate=loom.Rate("vendor", RATE))
+def call_vendor(web: str, number: int) -> None:
+    """Also note the time."""
+    _note(CALLED, f"{time.monotonic()} {os.environ['UPGRADE_NAME']}")
+    _note(DONE, f"{web} {number} {os.environ['UPGRADE_NAME']}")
+
+
 def enqueue_until_stopped(name: str) -> None:
-    """Every tenth job has a delay, so that it needs the timers of the leader."""
+    """Every tenth job has a delay, so that it needs the timers of the leader. Every third has a rate."""
     stopped = threading.Event()
     signal.signal(signal.SIGTERM, lambda *_: stopped.set())
     for number in count(time.time_ns()):  # a process that starts again must not repeat a number
-        job = mail if number % 10 else mail.options(delay=1)
-        job.enqueue(name, number)
+        job = mail if number % 3 else call_vendor
+        job.options(delay=None if number % 10 else 1).enqueue(name, number)
         _note(ACCEPTED, f"{name} {number}")
         if stopped.wait(EVERY_S):
             return
