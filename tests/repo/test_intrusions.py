@@ -78,8 +78,6 @@ loom/agents/openai_seams/mcp.py _server.*
 loom/agents/openai_seams/mcp.py _server.cleanup
 loom/agents/openai_seams/mcp.py _server.connect
 loom/agents/openai_seams/mcp.py server_class.list_tools
-loom/agents/openai_seams/models.py Runner.run
-loom/agents/openai_seams/models.py Runner.run_streamed
 loom/agents/openai_seams/models.py _ASKER.get_response_with_retry
 loom/agents/openai_seams/models.py _ASKER.stream_response_with_retry
 loom/agents/openai_seams/models.py _CHOOSER.get_model

@@ -7,7 +7,6 @@ from importlib import import_module
 from importlib.util import find_spec
 from typing import Any
 
-from agents import Runner
 from agents.run_internal import run_loop
 
 from loom.agents.openai_seams.recorded_model import RecordedModel
@@ -41,14 +40,11 @@ def _install_seam() -> Any:
 _seam = _install_seam()
 
 
-@around(Runner, "run", when=is_in_run)
-@around(Runner, "run_streamed", when=is_in_run)
-def _renew_seam(original: Any, *args: Any, **others: Any) -> Any:
-    """If Sentry starts after the adapter's import, it replaces `get_model` without calling the seam."""
+def renew_seam() -> None:
+    """Call this before each run. If Sentry starts after the adapter's import, it replaces `get_model` without calling the seam."""
     global _seam
     if _CHOOSER.get_model is not _seam:
         _seam = _install_seam()
-    return original(*args, **others)
 
 
 @around(_ASKER, "get_response_with_retry", when=is_recording)

@@ -15,7 +15,8 @@ from agents import OpenAIConversationsSession, SQLiteSession
 from agents.memory.session import _current_history_window
 from agents.run import AgentRunner, Runner
 
-from loom.agents.openai_seams.runs import RUN, is_recording
+from loom.agents.openai_seams.models import renew_seam
+from loom.agents.openai_seams.runs import RUN, is_in_run, is_recording
 from loom.agents.seams import around, do_chore, own_branch, read_loop, refuse
 from loom.agents.tool_calls import lend
 from loom.worker.context import current_context
@@ -26,15 +27,22 @@ LATER_ITEMS_MAX = 100  # if others add more between a crash and the next attempt
 _LASTING = 'a session in a file or a database, such as SQLiteSession(id, "chats.db")'
 
 
-@around(Runner, "run", when=is_recording)
+@around(Runner, "run", when=is_in_run)
 async def _run(original: Any, *args: Any, **others: Any) -> Any:
     """Every run passes here or below, also that of a guardrail, which may ask its model beside the main agent."""
+    renew_seam()
+    if not is_recording():
+        # A tool runs this agent inside its step.
+        return await original(*args, **others)
     with own_branch():
         return await _give_session(original, *args, **others)
 
 
-@around(Runner, "run_streamed", when=is_recording)
+@around(Runner, "run_streamed", when=is_in_run)
 def _run_streamed(original: Any, *args: Any, **others: Any) -> Any:
+    renew_seam()
+    if not is_recording():
+        return original(*args, **others)
     with own_branch():
         return _give_session(original, *args, **others)
 
