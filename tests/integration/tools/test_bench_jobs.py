@@ -39,7 +39,9 @@ def run_round(monkeypatch, tmp_path):
     (tmp_path / "celery").mkdir()
 
     def run(shape, worker=()):
-        system = System(servers={}, client=(sys.executable, "-c", RUNS_JOBS_ITSELF), worker=worker, shapes=[shape])
+        system = System(
+            servers={}, client=(sys.executable, "-c", RUNS_JOBS_ITSELF), worker=worker, shapes=[shape], workers_max=1
+        )
         results = JobResults(facts={})
         rounds.run_round({"celery": [system]}, 0.05, tmp_path, results)
         return results.throughput_of("celery", 1, shape).rate
@@ -78,8 +80,8 @@ def test_each_shape_is_divided_by_its_own_queue():
 
     page = " ".join(replace_sections({"jobs": format_section(results)}, BENCHMARKS).split())
 
-    assert "| Loom on Postgres | 300 | 300 | 1.50 |" in page
-    assert "| Loom on Postgres | 100 | 100 | 0.25 |" in page
+    assert "| Loom on Postgres | 1 | 300 | 300 | 1.50 |" in page
+    assert "| Loom on Postgres | 1 | 100 | 100 | 0.25 |" in page
 
 
 def test_the_page_has_latencies_and_the_bytes_that_were_measured():
@@ -90,7 +92,7 @@ def test_the_page_has_latencies_and_the_bytes_that_were_measured():
     results.throughput_of("postgres", 1, "drain").add(200, {})
     results.throughput_of("postgres", 1, "tuned drain").add(320, {})
     results.throughput_of("celery", 1, "drain").add(400, {})
-    results.unstored["postgres", "drain"] = 10
+    results.unstored["postgres", 1, "drain"] = 10
     results.starts.update({("celery", IMPORT): [180, 170, 900], ("celery", ENQUEUE): [300]})
 
     section = " ".join(format_section(results).split())
@@ -102,13 +104,25 @@ def test_the_page_has_latencies_and_the_bytes_that_were_measured():
     assert "| Celery | 180 | 300 |" in section
 
 
+def test_the_long_backlog_has_the_number_of_workers_that_went_on():
+    """The other number had a lucky round."""
+    results = JobResults(facts={}, unstored={("dbos", 1, "long drain"): 90, ("dbos", 2, "long drain"): 180})
+    results.throughput_of("dbos", 1, "long drain").add(500, {})
+    for rate in (510, 400, 450):
+        results.throughput_of("dbos", 2, "long drain").add(rate, {})
+
+    section = " ".join(format_section(results).split())
+
+    assert "| DBOS | 2 | 450 | 400 to 510 | 180 |" in section
+
+
 def test_a_backlog_only_ends_with_its_last_stored_result(tmp_path, monkeypatch):
     """Here all jobs have run at the first look, and the system stores them in batches."""
     monkeypatch.setattr(drains, "LOOK_S", 0)
     (tmp_path / "marks").write_text("a ran 1 1\n" * BACKLOG)
     stored = [BACKLOG, BACKLOG - 1, BACKLOG - 95]
 
-    _, unstored = drains.watch(tmp_path / "marks", stored.pop, tmp_path / "log")
+    _, unstored = drains.watch(tmp_path / "marks", stored.pop, tmp_path / "log", BACKLOG)
 
     assert (unstored, stored) == (95, [])
 

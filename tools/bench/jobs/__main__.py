@@ -65,7 +65,7 @@ if __name__ == "__main__":
     parser.add_argument("--rounds", type=int, default=3, help="rounds (default: 3)")
     parser.add_argument("--seconds", type=float, default=2, help="seconds of a measurement (default: 2)")
     parser.add_argument(
-        "--minutes", type=float, default=10, help="skip further rounds that would end later (default: 10)"
+        "--minutes", type=float, default=30, help="skip further rounds that would end later (default: 30)"
     )
     try:
         main(parser.parse_args())

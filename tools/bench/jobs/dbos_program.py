@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import signal
 import sys
 from collections.abc import Callable
@@ -14,6 +15,7 @@ from functools import partial
 from dbos import DBOS, DBOSClient, WorkflowHandleAsync
 
 from tools.bench.jobs.protocol import ARGUMENT, POLL_S, THREADS, TUNED, do_job, do_slow_job, start_jobs
+from tools.bench.peers.protocol import WORKER
 
 
 @DBOS.workflow(name="job")
@@ -30,7 +32,8 @@ def slow(id: str, argument: dict[str, str]) -> str:
 
 def launch(url: str, queue: str) -> None:
     """Create the tables and the queues if they are missing, and begin to run the jobs of this queue."""
-    DBOS(config={"name": "bench", "system_database_url": url, "log_level": "ERROR"})
+    executor = os.environ.get(WORKER, "0")  # or a second worker would take over the jobs of the first
+    DBOS(config={"name": "bench", "system_database_url": url, "log_level": "ERROR", "executor_id": executor})
     DBOS.listen_queues([queue])
     DBOS.launch()
     DBOS.register_queue("job", worker_concurrency=THREADS, polling_interval_sec=POLL_S)

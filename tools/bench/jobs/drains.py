@@ -8,7 +8,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
 
-from tools.bench.jobs.protocol import BACKLOG, IN_FLIGHT
+from tools.bench.jobs.protocol import BACKLOG, IN_FLIGHT, LONG_BACKLOG
 from tools.bench.jobs.stored import counting_stored
 from tools.bench.peers.marks import MarkMissing, read_marks
 from tools.bench.peers.programs import LATE_S, running_programs
@@ -40,13 +40,14 @@ class Drain:
     unstored: int
 
 
-def drain(name: str, system: System, folder: Path) -> Drain:
+def drain(name: str, system: System, folder: Path, workers: int = 1) -> Drain:
     """Run a backlog. Raises MarkMissing unless all jobs run and are stored."""
     marks = folder / "marks"
     marks.write_text("")
     log = folder / "programs.log"
     shape = "slow drain" if "slow drain" in system.shapes else "drain"
-    order = Order(shape=shape, batch=secrets.token_hex(4), seconds=LATE_S, in_flight=IN_FLIGHT, most=BACKLOG)
+    jobs = LONG_BACKLOG if "long drain" in system.shapes else BACKLOG
+    order = Order(shape=shape, batch=secrets.token_hex(4), seconds=LATE_S, in_flight=IN_FLIGHT, most=jobs)
     with running_programs(system, 0, marks, log) as programs:
         (client,) = programs.clients
         client.read_line()  # "ready"
@@ -54,10 +55,10 @@ def drain(name: str, system: System, folder: Path) -> Drain:
         client.receive(0)
     with counting_stored(name, system) as count_stored:
         before = count_stored()
-        with running_programs(system, 1, marks, log, clients=0):
-            ended_at, unstored = watch(marks, lambda: count_stored() - before, log)
+        with running_programs(system, workers, marks, log, clients=0):
+            ended_at, unstored = watch(marks, lambda: count_stored() - before, log, jobs)
     began_at = min(found["ran"] for found in read_marks(marks, order.batch).values())
-    return Drain(rate=BACKLOG / (ended_at - began_at), unstored=unstored)
+    return Drain(rate=jobs / (ended_at - began_at), unstored=unstored)
 
 
 def drain_and_weigh(name: str, system: System, folder: Path) -> tuple[Drain, Bytes]:
@@ -70,7 +71,7 @@ def drain_and_weigh(name: str, system: System, folder: Path) -> tuple[Drain, Byt
     return drained, Bytes(grown=grown // BACKLOG, compacted=compacted // BACKLOG)
 
 
-def watch(marks: Path, count_stored: Callable[[], int], log: Path) -> tuple[float, int]:
+def watch(marks: Path, count_stored: Callable[[], int], log: Path, jobs: int) -> tuple[float, int]:
     """Return the time at which all jobs had run and were stored, and the most that had only run."""
     deadline = time.monotonic() + LATE_S
     unstored = 0
@@ -78,8 +79,8 @@ def watch(marks: Path, count_stored: Callable[[], int], log: Path) -> tuple[floa
         ran = marks.read_bytes().count(b" ran ")  # first, so that a slow look can't count against a system
         stored = count_stored()
         unstored = max(unstored, ran - stored)
-        if min(ran, stored) >= BACKLOG:
+        if min(ran, stored) >= jobs:
             return time.monotonic(), unstored
         if time.monotonic() > deadline:
-            raise MarkMissing(f"of {BACKLOG} jobs, {ran} have run and {stored} are stored: {log.read_text()[-4000:]}")
+            raise MarkMissing(f"of {jobs} jobs, {ran} have run and {stored} are stored: {log.read_text()[-4000:]}")
         time.sleep(LOOK_S)

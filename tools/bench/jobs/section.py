@@ -10,7 +10,7 @@ from pathlib import Path
 
 from tools.bench.document import format_range, format_table
 from tools.bench.jobs.drains import Bytes
-from tools.bench.jobs.protocol import BACKLOG, IN_FLIGHT, PROCESSES, THREADS, TUNED, WAIT_S
+from tools.bench.jobs.protocol import BACKLOG, IN_FLIGHT, LONG_BACKLOG, PROCESSES, THREADS, TUNED, WAIT_S
 from tools.bench.jobs.starts import ENQUEUE, IMPORT
 from tools.bench.peers.environment import REDIS
 from tools.bench.peers.machine import (
@@ -39,6 +39,7 @@ DRAINS = {
     "drain": "",
     "tuned drain": f", `--concurrency {TUNED}`",
     "slow drain": f", {TUNED} jobs of {1000 * WAIT_S:.0f} ms at a time",
+    "long drain": "",
 }
 """The shapes of the backlog, with the words after the system's name."""
 
@@ -58,7 +59,7 @@ class JobResults(Results):
     """The results of a run."""
 
     sizes: dict[str, Bytes] = field(default_factory=dict)  # of a job, in each system that uses Postgres
-    unstored: dict[tuple[str, str], int] = field(default_factory=dict)  # by system and shape; see `Drain`
+    unstored: dict[tuple[str, int, str], int] = field(default_factory=dict)  # by system, workers and shape; see `Drain`
     starts: dict[tuple[str, str], list[float]] = field(default_factory=dict)  # CPU milliseconds, by system and program
 
 
@@ -67,7 +68,7 @@ def describe_run(folder: Path, seconds: float) -> dict[str, str]:
     return {
         "date": time.strftime("%Y-%m-%d", time.gmtime()),
         "method": f"the median of the rounds, each of {seconds:g} s with {IN_FLIGHT} jobs in flight,"
-        f" on one worker with {THREADS} threads or {PROCESSES} processes",
+        f" on workers with {THREADS} threads or {PROCESSES} processes",
         "Loom": version("loom-durable"),
         "CPU": describe_cpu(),
         "fdatasync of 8 KiB": f"{measure_sync_ms(folder):.2f} ms (median)",
@@ -86,6 +87,9 @@ def format_section(results: JobResults) -> str:
         parts += ["**From the start to the job,** with one job at a time", _format_latencies(results)]
     if "drain" in measured:
         parts += [f"**A backlog of {BACKLOG:,} jobs,** for a worker with the default settings", _format_drains(results)]
+    if "long drain" in measured:
+        title = f"**A backlog of {LONG_BACKLOG:,} jobs,** where Loom has `--concurrency {TUNED}`"
+        parts += [title, _format_long_drains(results)]
     if results.starts:
         parts += ["**The CPU time of a new process** that only imports, or starts one job", _format_starts(results)]
     return "\n\n".join([*parts, format_facts(results)])
@@ -93,10 +97,7 @@ def format_section(results: JobResults) -> str:
 
 def list_readme_rows(results: JobResults) -> list[list[str]]:
     """Return the jobs in threads, and Loom's worst shape if that is another one."""
-    shapes = {
-        title: {each.system: each.rate for each in results.throughput if each.shape == shape}
-        for shape, title in OF_SHAPE.items()
-    }
+    shapes = {title: results.read_rates(shape) for shape, title in OF_SHAPE.items()}
     usual, worst = OF_SHAPE["job"], IN_README.choose_worst(shapes)
     rows = [IN_README.format_row(f"Jobs, Loom's worst: {worst}", shapes[worst])]
     if worst != usual:
@@ -116,14 +117,23 @@ def _format_latencies(results: Results) -> str:
 def _format_drains(results: JobResults) -> str:
     rows = []
     for each in results.throughput:
-        if each.shape in DRAINS:
+        if each.shape in DRAINS and each.shape != "long drain":
             size = results.sizes.get(each.system) if each.shape == "drain" else None
             sizes = [f"{size.grown:,}", f"{size.compacted:,}"] if size else ["", ""]
             rates = [f"{each.rate:.0f}", format_range(each.rates, "{:.0f}".format)]
-            unstored = str(results.unstored.get((each.system, each.shape), ""))
+            unstored = str(results.unstored.get((each.system, each.workers, each.shape), ""))
             rows.append([NAMES[each.system] + DRAINS[each.shape], *rates, unstored, *sizes])
     heads = ("system", "jobs/s", "least to most", "a crash could repeat", "bytes for each job", "after `VACUUM FULL`")
     return format_table(heads, rows)
+
+
+def _format_long_drains(results: JobResults) -> str:
+    rows = []
+    for each in results.list_best("long drain"):
+        rates = [f"{each.rate:.0f}", format_range(each.rates, "{:.0f}".format)]
+        unstored = results.unstored[each.system, each.workers, each.shape]
+        rows.append([NAMES[each.system], str(each.workers), *rates, str(unstored)])
+    return format_table(("system", "workers", "jobs/s", "least to most", "a crash of all could repeat"), rows)
 
 
 def _format_starts(results: JobResults) -> str:
@@ -135,17 +145,18 @@ def _format_starts(results: JobResults) -> str:
 
 
 def _format_shape(results: Results, shape: str) -> str:
-    yardstick = results.locate_throughput(YARDSTICKS[shape], 1, shape)
+    yardstick = results.read_rates(shape).get(YARDSTICKS[shape])
     rows = [
         [
             NAMES[each.system],
+            str(each.workers),
             f"{each.rate:.0f}",
             format_range(each.rates, "{:.0f}".format),
-            f"{each.rate / yardstick.rate:.2f}" if yardstick else "",
+            f"{each.rate / yardstick:.2f}" if yardstick else "",
             *(f"{each.cpu_of(group):.2f}" if each.cpu_of(group) else "" for group in GROUPS),
         ]
-        for each in results.throughput
-        if each.shape == shape
+        for each in results.list_best(shape)
     ]
     ratio = f"{NAMES[YARDSTICKS[shape]]} = 1"
-    return format_table(("system", "jobs/s", "least to most", ratio, *(f"{group}, ms" for group in GROUPS)), rows)
+    heads = ("system", "workers", "jobs/s", "least to most", ratio, *(f"{group}, ms" for group in GROUPS))
+    return format_table(heads, rows)

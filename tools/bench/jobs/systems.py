@@ -48,7 +48,9 @@ def _describe_loom(system: System, url: str) -> Forms:
         replace(system, worker=worker, shapes=("drain",)),
         replace(system, worker=wide, shapes=("tuned drain",)),
         replace(system, worker=wide, shapes=("slow drain",)),
-        replace(system, worker=tuned, shapes=("job", "process")),
+        replace(system, worker=wide, shapes=("long drain",)),
+        replace(system, worker=tuned, shapes=("job",)),
+        replace(system, worker=tuned, shapes=("process",)),
     ]
 
 
@@ -67,15 +69,16 @@ def running_celery(folder: Path) -> Iterator[Forms]:
 
 
 @contextmanager
-def running_queue(program: str, folder: Path, *, has_slow_jobs: bool = False) -> Iterator[Forms]:
+def running_queue(program: str, folder: Path, *, has_all_drains: bool = False) -> Iterator[Forms]:
     """Run a Postgres with the tables of this program's queue. None of these queues runs a job in a separate process."""
     with running_database() as (servers, url):
         system = replace(prepare_system(servers, f"tools.bench.jobs.{program}", url, shapes=("job",)), database=url)
         *command, _, _ = system.worker
-        forms = [replace(system, worker=(*command, "defaults", url), shapes=("drain",)), system]
-        if has_slow_jobs:
-            forms.insert(1, replace(system, worker=(*command, "slow", url), shapes=("slow drain",)))
-        yield forms
+        drains = [replace(system, worker=(*command, "defaults", url), shapes=("drain",))]
+        if has_all_drains:
+            drains.append(replace(system, worker=(*command, "slow", url), shapes=("slow drain",)))
+            drains.append(replace(system, worker=(*command, "defaults", url), shapes=("long drain",)))
+        yield [*drains, system]
 
 
 SYSTEMS: dict[str, Callable[[Path], AbstractContextManager[Forms]]] = {
@@ -83,6 +86,6 @@ SYSTEMS: dict[str, Callable[[Path], AbstractContextManager[Forms]]] = {
     "loom": running_loom,
     "celery": running_celery,
     "procrastinate": partial(running_queue, "procrastinate_program"),
-    "dbos": partial(running_queue, "dbos_program", has_slow_jobs=True),
+    "dbos": partial(running_queue, "dbos_program", has_all_drains=True),
     "pgqueuer": partial(running_queue, "pgqueuer_program"),
 }

@@ -42,31 +42,24 @@ Panels = Mapping[str, Sequence[Bar]]
 
 
 def draw_rates(results: Results) -> str:
-    """Draw the workflows per second with the most workers."""
-    workers = max(each.workers for each in results.throughput if each.shape != "slow")
+    """Draw the workflows per second of each system, with its best number of workers."""
     panels = {
         title: [Bar(NAMES[each.system], [each.rate], f"{each.rate:.0f}") for each in found]
-        for title, found in _list_by_shape(results, workers)
+        for title, found in _list_by_shape(results)
     }
-    return draw(f"Workflows per second, {_count_workers(workers)}", {"workflows/s": "a"}, panels)
+    return draw("Workflows per second", {"workflows/s": "a"}, panels)
 
 
 def draw_costs(results: Results) -> str:
-    """Draw the CPU time per workflow with the fewest workers."""
-    workers = min(each.workers for each in results.throughput)
-    panels = {title: [_stack_costs(each) for each in found] for title, found in _list_by_shape(results, workers)}
-    title = f"CPU milliseconds per workflow, {_count_workers(workers)}"
-    return draw(title, dict(zip(GROUPS, "abcd", strict=True)), panels)
+    """Draw the CPU time per workflow at those rates."""
+    panels = {title: [_stack_costs(each) for each in found] for title, found in _list_by_shape(results)}
+    return draw("CPU milliseconds per workflow", dict(zip(GROUPS, "abcd", strict=True)), panels)
 
 
-def _list_by_shape(results: Results, workers: int) -> Iterator[tuple[str, list[Throughput]]]:
+def _list_by_shape(results: Results) -> Iterator[tuple[str, list[Throughput]]]:
     for shape, title in SHAPES.items():
-        if found := [each for each in results.throughput if (each.workers, each.shape) == (workers, shape)]:
+        if found := results.list_best(shape):
             yield title, found
-
-
-def _count_workers(workers: int) -> str:
-    return "one worker" if workers == 1 else f"{workers} workers"
 
 
 def _stack_costs(each: Throughput) -> Bar:

@@ -53,10 +53,8 @@ def format_ranks(results: Results) -> str:
 
 
 def _list_speeds(results: Results) -> Iterator[tuple[str, Speeds]]:
-    """Yield each shape with its fewest workers, and then the latencies. A greater speed is better."""
+    """Yield each shape with each system's best number of workers, and then the latencies. A greater speed is better."""
     for shape in SHAPES | LONG_SHAPES:
-        found = [each for each in results.throughput if each.shape == shape]
-        workers = min((each.workers for each in found), default=0)
-        yield shape, {each.system: each.rate for each in found if each.workers == workers}
+        yield shape, results.read_rates(shape)
     for span in LATENCIES:
         yield span, {each.system: -each.percentile(50) for each in results.latencies if each.span == span}

@@ -21,7 +21,8 @@ IN_README = Systems(
 LINE = 120
 
 RATES = {
-    "order": ("orders a second", "dbos"),
+    "order": ("orders a second", "restate"),
+    "models": ("workflows with 100 KB of models a second", "dbos"),
     "three": ("three steps a second", "dbos"),
     "children": ("parents a second", "restate"),
 }
@@ -38,9 +39,9 @@ def format_ratios(results: Results) -> str:
 
 def _list_rows(results: Results) -> Iterator[list[str]]:
     for shape, (title, peer) in RATES.items():
-        if peer in (rates := _read_rates(results, shape)):
+        if peer in (rates := results.read_rates(shape)):
             yield [title, NAMES[peer], *_compare(rates, peer)]
-    if "dbos" in (rates := _read_rates(results, "conversation")):
+    if "dbos" in (rates := results.read_rates("conversation")):
         times = {system: 1 / each for system, each in rates.items()}
         yield ["time of a conversation", NAMES["dbos"], *_compare(times, "dbos")]
     for span in LATENCIES:
@@ -54,19 +55,13 @@ def _compare(values: Mapping[str, float], peer: str) -> list[str]:
     return [f"{values[form] / values[peer]:.2f}" if form in values else "" for form in FORMS]
 
 
-def _read_rates(results: Results, shape: str) -> dict[str, float]:
-    """Return the workflows per second of each system, with the fewest workers of the run."""
-    workers = min((each.workers for each in results.throughput), default=0)
-    return {each.system: each.rate for each in results.throughput if (each.workers, each.shape) == (workers, shape)}
-
-
 def format_headline(results: Results) -> str:
     """Return sentences with the rates of three steps. Empty if the run lacks Loom's, or those of all peers."""
-    if rates := _read_rates(results, HEADLINE):
+    if rates := results.read_rates(HEADLINE):
         opening = "In the benchmark, each workflow has three steps, which pass an order of 2 KB as pydantic models. "
         unit = "workflows a second"
     else:  # the run has left that shape out
-        rates = _read_rates(results, "three")
+        rates = results.read_rates("three")
         opening = ""
         unit = "workflows of three steps a second"
     forms = [form for form in FORMS if form in rates]
@@ -82,9 +77,9 @@ def format_headline(results: Results) -> str:
 
 def list_readme_rows(results: Results) -> list[list[str]]:
     """Return the headline's shape, three steps on a distant Postgres, and Loom's worst shape."""
-    shapes = {title: _read_rates(results, shape) for shape, title in (SHAPES | LONG_SHAPES).items()}
+    shapes = {title: results.read_rates(shape) for shape, title in (SHAPES | LONG_SHAPES).items()}
     worst = IN_README.choose_worst(shapes)
-    distant = _read_rates(results.elsewhere.get("distant", Results(facts={})), "three")
+    distant = results.elsewhere.get("distant", Results(facts={})).read_rates("three")
     rows = {
         f"Workflows: {_lower(SHAPES[HEADLINE])}": shapes[SHAPES[HEADLINE]],
         "Workflows: three empty steps, on a distant Postgres": distant,
@@ -100,9 +95,11 @@ def _lower(title: str) -> str:
 def _describe_worst_shape(results: Results, form: str) -> str:
     """Return a sentence about the shape in which a peer is furthest ahead of this form. Empty if none is ahead."""
     leads = (
-        (each.rate / own.rate, each.system, each.shape)
-        for each in results.throughput
-        if each.system not in FORMS and (own := results.locate_throughput(form, each.workers, each.shape))
+        (rate / rates[form], system, shape)
+        for shape in SHAPES | LONG_SHAPES
+        if form in (rates := results.read_rates(shape))
+        for system, rate in rates.items()
+        if system not in FORMS
     )
     lead, peer, shape = max(each for each in leads if each[1] != "pgqueuer")  # a queue runs no workflow
     title = _lower((SHAPES | LONG_SHAPES)[shape])

@@ -70,6 +70,17 @@ class Results:
         key = (system, workers, shape)
         return next((each for each in self.throughput if (each.system, each.workers, each.shape) == key), None)
 
+    def list_best(self, shape: str) -> list[Throughput]:
+        """Return each system's entry with its best number of workers. One with fewer rounds was given up."""
+        found = [each for each in self.throughput if each.shape == shape]
+        systems = dict.fromkeys(each.system for each in found)
+        entries = ([each for each in found if each.system == system] for system in systems)
+        return [max(own, key=lambda each: (len(each.rates), each.rate)) for own in entries]
+
+    def read_rates(self, shape: str) -> dict[str, float]:
+        """Return the rate of each system with its best number of workers."""
+        return {each.system: each.rate for each in self.list_best(shape)}
+
     def latency_of(self, system: str, span: str) -> Latency:
         """Return the entry to which rounds are added. The first time, create it."""
         for each in self.latencies:

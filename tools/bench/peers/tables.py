@@ -48,15 +48,15 @@ LONG_SHAPES = {
 def format_throughput(results: Results, shape: str) -> str:
     """Return the table of a shape."""
     heads = ("system", "workers", "workflows/s", "least to most", "Loom = 1", *(f"{group}, ms" for group in GROUPS))
-    return format_table(heads, (_format_row(each, results) for each in results.throughput if each.shape == shape))
+    return format_table(heads, (_format_row(each, results) for each in results.list_best(shape)))
 
 
 def _format_row(each: Throughput, results: Results) -> Iterator[str]:
-    forms = (results.locate_throughput(form, each.workers, each.shape) for form in ("loom", "embedded"))
-    loom = next(filter(None, forms), None)
+    rates = results.read_rates(each.shape)
+    loom = rates.get("loom") or rates.get("embedded")
     yield from (NAMES[each.system], str(each.workers), f"{each.rate:.1f}")
     yield format_range(each.rates, "{:.1f}".format)
-    yield f"{each.rate / loom.rate:.2f}" if loom else ""
+    yield f"{each.rate / loom:.2f}" if loom else ""
     yield from (f"{each.cpu_of(group):.1f}" if each.cpu_of(group) else "" for group in GROUPS)
 
 

@@ -18,9 +18,10 @@ def with_rates(**rates):
     return results
 
 
-def test_rates_are_compared_with_their_peer_and_one_worker():
+def test_rates_are_compared_with_their_peer_and_the_best_number_of_workers():
     """Another peer may be faster."""
-    results = with_rates(loom=200, embedded=450, dbos=100, restate=150)
+    results = with_rates(loom=200, embedded=300, dbos=100, restate=150)
+    results.throughput_of("embedded", 4, "three").add(450, {})
 
     assert read_rows(results) == [["three steps a second", "DBOS", "2.00", "4.50"]]
 
