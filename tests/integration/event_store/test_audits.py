@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import sqlite3
 from contextlib import closing
 from dataclasses import replace
@@ -15,10 +16,11 @@ from loom.kernel.audit.queries import NEW_MS
 from loom.kernel.model.heads import Status
 from loom.kernel.model.log_digests import digest_log
 from loom.kernel.model.raw_json import RawJson
+from loom.testing import run_virtually
 from loom_conformance.auditing import audit, check_findings, damage, repair, start_waiting
 from loom_conformance.harness import Harness, event
 from loom_servicekit.replicas.leadership import Leadership
-from loom_supervisor.audit import ContinuousAudit
+from loom_supervisor.audit import REST_S, ContinuousAudit
 from tests.fixtures.audits import list_findings
 from tests.fixtures.stores import memory_subject
 
@@ -182,6 +184,30 @@ async def test_the_supervisor_finds_damage_within_its_budget(subject, caplog):
 
     assert [finding.execution for finding in (await store.ask(c.ListAllFindings())).items] == [executions[-1].ref]
     assert caplog.text.count("has the finding head-behind") == 1
+
+
+def test_the_supervisor_rests_after_it_has_audited_everything():
+    """Otherwise an idle Loom would read its whole database all day. New executions are still audited."""
+
+    async def scenario():
+        subject = memory_subject()
+        harness, store = Harness(subject, "rest"), Metered(subject.store)
+        supervisor = supervise(store, 300)
+        old = await harness.start_ended()
+        await subject.pass_time(NEW_MS)
+        await supervisor.step()
+        new = await harness.start_ended()
+        await subject.pass_time(NEW_MS)
+        for execution in (old, new):
+            await damage(execution, last_position=5)
+
+        await supervisor.step()
+        assert [finding.execution for finding in (await store.ask(c.ListAllFindings())).items] == [new.ref]
+        await asyncio.sleep(REST_S)
+        await supervisor.step()
+        assert len((await store.ask(c.ListAllFindings())).items) == 2
+
+    run_virtually(scenario)
 
 
 @pytest.mark.exhaustive(every=3)

@@ -22,7 +22,7 @@ from tests.fixtures.event_stores import migrated_database
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 
-FUNCTIONS = SCHEMA.read("functions/exchange_v1.sql")
+FUNCTIONS = SCHEMA.read("functions/exchange_v2.sql")
 WAITS = "SELECT count(*) FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'"
 LOCK_HEAD = "SELECT FROM event_store.heads WHERE incarnation = $1 FOR UPDATE"
 

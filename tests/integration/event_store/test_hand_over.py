@@ -17,6 +17,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.hints import NotifyResume
 from loom_conformance import Subject
 from loom_conformance.harness import WORKFLOW, Harness, mint, mint_grant_secret
+from loom_conformance.jobs import START
 from loom_conformance.waits import child, message
 from loom_event_store.polls.long_polls import LongPolls
 from loom_event_store.polls.waiting_claims import WaitingClaim, WaitingClaims
@@ -115,6 +116,16 @@ async def test_start_is_claimed_in_its_own_transaction(scene):
     assert "EXECUTION_STARTED" in claimed.log
     assert await scene.list_announced() == []
     await execution.append("STEP_STARTED", credential=claimed.credential, incarnation=None)
+
+
+async def test_start_is_left_to_a_poll_that_can_begin_it(scene):
+    """A job that was handed over would need a run, and another commit for the start of its step."""
+    await scene.poll(workflows=(START.workflow_key, "other@0"), starts=(START,))
+
+    job = await scene.start()
+
+    assert (await job.head()).owner is None
+    assert await scene.list_announced() == [job.ref.execution_id]
 
 
 @pytest.mark.exhaustive(every=3)

@@ -62,7 +62,7 @@ class Scene:
             started = await self.elsewhere.ask(make_start(id))
             lent.serve(await self.elsewhere.ask(call))
         self.waiting_claims.settled = {("shop", id)}
-        self.on_write(make_start(id), started)
+        self.on_write(make_start(id), replace(started, is_first_try=True))
         return call, (await polling).items[0]
 
     async def hint(self, id, queue):
@@ -386,7 +386,7 @@ MUTANTS = {
     poll_of_a_client_that_has_hung_up_ends: (LongPolls, "_keep_open", " and not hung_up.done()", ""),
     service_that_stops_holds_no_poll: (LongPolls, "_wait_first", " or self.stopping", ""),
     end_before_the_poll_is_not_missed: (LongPolls, "_notify", 'what == "end"', "False"),
-    retried_start_does_not_delay_its_result: (Wakeups, "_update_looks", "if is_handed_over and", "if"),
+    retried_start_does_not_delay_its_result: (Wakeups, "_update_looks", " and answer.is_first_try", ""),
     start_that_a_failover_has_lost_is_reported_after_one_pause: (LongPolls, "_wait_first", "min(", "max("),
     poll_for_events_reads_at_once: (RecentLooks, "take", "from_seq=c.END, ", ""),
     memory_is_bounded: (RecentLooks, "_make_room", "self.forget_all()", "pass"),

@@ -189,7 +189,7 @@ def test_only_the_child_of_a_reloader_runs_steps(tmp_path, reloader):
     assert result.stdout.split() == ["first", "edited"], result.stderr
 
 
-async def test_idle_process_makes_at_most_ten_transactions_a_second(url, monkeypatch):
+async def test_idle_process_makes_at_most_eight_transactions_a_second(url, monkeypatch):
     """The time covers two rounds of each sweep. A slow machine only makes fewer."""
     calls, run = [], Database.run
     monkeypatch.setattr(Database, "run", lambda *args, **options: calls.append(None) or run(*args, **options))
@@ -198,7 +198,7 @@ async def test_idle_process_makes_at_most_ten_transactions_a_second(url, monkeyp
         calls.clear()
         await asyncio.sleep(10)
 
-        assert 0 < len(calls) <= 100
+        assert 0 < len(calls) <= 80
 
 
 def test_forked_process_opens_its_own_and_leaves_the_parent_working(url, tmp_path):

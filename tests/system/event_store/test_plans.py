@@ -78,7 +78,7 @@ CALLS = {
     "claim": "claim_v2(ARRAY[('n', 'pending100001', NULL, TOKEN, 'mine', 'me', 1000)::event_store.claim_call_v2])",
     "claims": "claims_v2('n', 'pending', '{w@0}', 1, 'mine', 'me', 1000)",
     "hand over": """hand_over_v1(('n', '{pending100001}', '{"(pending,{w@0},1,mine,me,1000,5,)"}', 9, 9, 999))""",
-    "exchange": """exchange_v1('n', 'pending', '{w@0}', '{w@0}', '{1}', 2, 'mine', 'me', 1000, 99, 999,
+    "exchange": """exchange_v2('n', 'pending', '{w@0}', '{w@0}', '{1}', '{1000}', 2, 'mine', 'me', 1000, 99, 999,
         ARRAY[(OWNED, '1', '1', NULL, 'd', NULL)::event_store.job_end_v1]) WHERE claimed IS NOT NULL""",
     "append": APPEND.replace("STATUS", "NULL"),
     "complete": APPEND.replace("STATUS", "'completed'"),

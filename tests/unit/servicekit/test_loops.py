@@ -37,8 +37,8 @@ class Steps:
         else:
             await event.wait()
 
-    def loop(self, every_ms: int = 1_000) -> Loop:
-        loop = Loop("test", self.step, every_ms=every_ms, rng=Random(1), waiter=self.pause)
+    def loop(self, every_ms: int = 1_000, first_ms: int = 0) -> Loop:
+        loop = Loop("test", self.step, every_ms=every_ms, first_ms=first_ms, rng=Random(1), waiter=self.pause)
         self.why_unready = loop.why_unready
         return loop
 
@@ -59,6 +59,18 @@ async def test_loop_pauses_vary_by_a_tenth() -> None:
 
     assert all(900 <= ms <= 1_100 for ms in steps.pauses)
     assert len(set(steps.pauses)) > 20
+
+
+async def test_the_first_round_can_wait() -> None:
+    """Work that nobody waits for then leaves the start of a process to its backlog."""
+    steps = Steps(7)
+    loop = steps.loop(first_ms=300)
+
+    await loop.start()
+    await loop.wait_for_rounds(1)
+    await loop.stop()
+
+    assert steps.pauses == [300, 7]
 
 
 async def test_a_step_can_set_the_pause_before_the_next_round() -> None:

@@ -1,5 +1,7 @@
+import asyncio
 from dataclasses import replace
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -8,8 +10,9 @@ from loom.errors import NotParked, StoreUnavailable
 from loom.ids import Chain, ExecutionId, ExecutionRef, Incarnation, Namespace
 from loom.kernel.calls import Due, DueList, ListDue
 from loom.stores.memory import MemoryEventStore
+from loom.testing.virtual_time import LoopClock, run_virtually
 from loom_servicekit.replicas.leadership import Leadership
-from loom_servicekit.replicas.sweeps import HINT_MS, PAGE, Sweep
+from loom_servicekit.replicas.sweeps import EVERY_MS, HINT_MS, PAGE, Sweep
 from tests.fixtures.doubles.store_stub import StoreStub
 
 
@@ -62,6 +65,24 @@ def store() -> StoreStub:
 def sweep(store: StoreStub, handler: FakeSweepHandler, owner: str = "one") -> Sweep:
     """Return the sweep of one replica."""
     return Sweep(store, Leadership(store, "sweep", owner), "overdue", handler.act, grace_ms=5_000)
+
+
+def test_an_idle_leader_keeps_its_lease_with_a_renewal_in_every_second_round() -> None:
+    """Each renewal costs several statements."""
+
+    async def scenario():
+        store = StoreStub(memory := MemoryEventStore(LoopClock()))
+        store.overrides["acquire_leadership"] = renew = AsyncMock(side_effect=memory.ask)
+        one = sweep(store, FakeSweepHandler())
+
+        for _ in range(10):
+            await one.step()
+            await asyncio.sleep(1.1 * EVERY_MS / 1000)
+            assert not await Leadership(memory, "sweep", "rival").acquire_or_renew()
+
+        assert renew.call_count == 5
+
+    run_virtually(scenario)
 
 
 async def test_a_sweep_handles_every_page(store: StoreStub) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import asyncio
 import logging
 from typing import get_args
 
@@ -13,7 +14,8 @@ from loom_servicekit.replicas.leadership import Leadership
 log = logging.getLogger(__name__)
 
 EVERY_MS = 5_000
-EMPTY_MS = 12_000  # between the rounds while the store has no executions
+EMPTY_MS = 12_000  # between the rounds while there is nothing to audit
+REST_S = 600.0  # after a lane has circled once; an idle Loom would otherwise read the same rows all day
 CALL_EVENTS = 500
 """The work of one call. The event store answers no other request while it computes, so more would delay workers."""
 
@@ -29,7 +31,9 @@ class ContinuousAudit:
         self._leadership = leadership
         self._budget = events_per_s * EVERY_MS // 1000
         self._debt = 0  # a call can overspend, for example on large events
-        self._loop = Loop("continuous audit", self.step, every_ms=EVERY_MS)
+        self._rests_until: dict[AuditLane, float] = {}  # on the loop's clock
+        # No execution waits for the audit, so the work that has gathered during a restart goes first.
+        self._loop = Loop("continuous audit", self.step, every_ms=EVERY_MS, first_ms=EVERY_MS)
 
     async def start(self) -> None:
         await self._loop.start()
@@ -46,7 +50,9 @@ class ContinuousAudit:
         """Run one round if this replica has the leader lease. Return the time until the next, unless it is usual."""
         if not await self._leadership.acquire_or_renew():
             return None
-        left, lanes = self._budget - self._debt, get_args(AuditLane)
+        now = asyncio.get_running_loop().time()
+        lanes = [lane for lane in get_args(AuditLane) if self._rests_until.get(lane, now) <= now]
+        left = self._budget - self._debt
         for position, lane in enumerate(lanes):
             left -= await self._audit(lane, left // (len(lanes) - position))
         self._debt = max(0, -left)
@@ -62,4 +68,6 @@ class ContinuousAudit:
                 where = f"{finding.execution.namespace}/" if finding.execution and finding.row is None else ""
                 log.warning("audit: %s%s has the finding %s: %s", where, finding.name, finding.code, finding.evidence)
             spent, more = spent + done.spent, done.more
+        if not more and lane != "new":
+            self._rests_until[lane] = asyncio.get_running_loop().time() + REST_S
         return spent

@@ -11,7 +11,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.heads import Head, Status
 from loom.kernel.model.raw_json import RawJson, encode
 from loom.kernel.model.replay_rules import REPLAY
-from loom.kernel.rules.jobs import VALUE_BYTES, build_head
+from loom.kernel.rules.jobs import VALUE_BYTES, build_head, make_poll
 from loom_conformance.case import Suite
 from loom_conformance.checks import check, check_equal, check_refused
 from loom_conformance.flow import name_queue
@@ -72,6 +72,35 @@ async def a_claim_begins_a_new_job(harness: Harness) -> None:
         check_equal(_show(replace(built, lease_until=stored.lease_until)), _show(stored), "the head")
         grants = (await harness.store.ask(c.ReadOwnership(**job.at))).grants
         check_equal([each.token for each in grants], [begun.token], "the recorded grants")
+
+
+@SUITE.case
+async def a_poll_begins_a_new_job(harness: Harness) -> None:
+    """The job gets the lease of its start, and other work that of the poll. A retry adds no event."""
+    job, other = await harness.start(), await harness.start(workflow="other")
+    exchange = exchange_call(harness, ttl_ms=LEASE_MS // 2)
+    poll = replace(make_poll(exchange, 5), starts=(replace(START, ttl_ms=LEASE_MS),))
+
+    claims = await harness.store.ask(poll)
+
+    check_equal([each.execution_id for each in claims.begun], [job.ref.execution_id], "the begun jobs")
+    check_equal([each.head.ref for each in claims.items], [other.ref], "the other claims")
+    for execution, ttl_ms in ((job, LEASE_MS), (other, LEASE_MS // 2)):
+        head = await execution.head()
+        check_equal(head.lease_until, head.status_at + ttl_ms, "the end of the lease")
+    again = await harness.store.ask(poll)
+    check_equal(([each.head.last_seq for each in again.items], again.begun), ([2, 1], ()), "the response to a retry")
+
+
+@SUITE.case
+async def a_poll_for_a_full_worker_begins_no_job(harness: Harness) -> None:
+    """Its worker may have no place for the job."""
+    job = await harness.start()
+    poll = replace(make_poll(exchange_call(harness), 1), starts=(START,), backlog=c.WorkerBacklog())
+
+    claims = await harness.store.ask(poll)
+
+    check_equal(([each.head.ref for each in claims.items], claims.begun), ([job.ref], ()), "the claims")
 
 
 @SUITE.case

@@ -95,6 +95,7 @@ async def test_a_paused_job_stays_unbegun_when_its_worker_dies(env):
 async def test_a_claimed_job_is_unbegun_until_its_step_is_recorded(env):
     await env.client.start(mail.options(id="a"), 3_600)
     stall = stall_worker(env, mail, at=c.Append)
+    stall.worker._has_conveyor = False  # there, the claim records the step
     await stall.has_begun.wait()
 
     assert await list_unbegun(env) == ["a"]

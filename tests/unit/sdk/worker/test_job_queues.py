@@ -289,7 +289,12 @@ ENOUGH = test_one_worker_of_the_queue_is_enough
 KEY = test_a_key_is_recognised_after_the_queue_has_changed
 AGAIN = {"id": "x", "if_exists": "again"}
 MUTANTS = {
-    "here": (jobs._make_function, "ctx._state.queue == defined.queue", "False", partial(ENOUGH, way="the job")),
+    "here": (
+        jobs._make_function,
+        "ctx._state.queue == defined.queue",
+        "False",
+        partial(test_a_child_starts_on_the_queue_of_its_job, is_by_name=False),
+    ),
     "routed": (
         jobs._make_function,
         "ctx._state.queue == defined.queue",

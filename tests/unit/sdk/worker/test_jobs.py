@@ -555,7 +555,7 @@ async def test_no_job_begins_if_the_response_to_its_start_reports_a_cancel(env, 
         return await working(call)
 
     calls, working, env.memory.ask = [], env.memory.ask, ask
-    env.work(loom.job(queue=queue)(transfer))
+    env.work(loom.job(queue=queue)(transfer))._has_conveyor = False  # there, the claim records the start
 
     # A start of a version goes to the queue default, whose worker hands the function to the job's queue.
     await env.client.start(loom.workflow_ref("transfer@0").options(id="j"), 30)

@@ -14,6 +14,7 @@ from loom_servicekit.replicas.leadership import Leadership
 log = logging.getLogger(__name__)
 
 EVERY_MS = 60_000
+FIRST_MS = 4_000  # the work that has gathered during a restart goes first
 LATE_MS = 60_000
 LEADER_TTL_MS = 2 * EVERY_MS
 
@@ -24,7 +25,7 @@ class BacklogWatch:
     def __init__(self, store: EventStore, owner: str) -> None:
         self._store = store
         self._leadership = Leadership(store, "event-store.backlogs", owner, ttl_ms=LEADER_TTL_MS)
-        self._loop = Loop("backlogs", self.step, every_ms=EVERY_MS)
+        self._loop = Loop("backlogs", self.step, every_ms=EVERY_MS, first_ms=FIRST_MS)
 
     async def start(self) -> None:
         await self._loop.start()

@@ -7,6 +7,7 @@ from loom_event_store.storage.store import SqlEventStore
 from loom_servicekit.background.loops import Loop
 
 EVERY_MS = 10_000  # more than SETTLE_MS, so that the second round after a write counts it
+FIRST_MS = 3_000  # the work that has gathered during a restart goes first
 CATCHING_UP_MS = 200  # between rounds that leave work, so that calls get their share of the database
 
 
@@ -16,7 +17,7 @@ class StatsLoop:
     def __init__(self, store: EventStore) -> None:
         self._store = store if isinstance(store, SqlEventStore) else None
         self._rounds_due = 1
-        self._loop = Loop("counting", self.step, every_ms=EVERY_MS)
+        self._loop = Loop("counting", self.step, every_ms=EVERY_MS, first_ms=FIRST_MS)
 
     async def start(self) -> None:
         await self._loop.start()

@@ -27,7 +27,7 @@ class _QueueLook:
 
 
 class RecentLooks:
-    """The queues that a worker's last poll has left empty, and the executions that have only just begun to run."""
+    """The queues that a worker's last poll has left empty, and the executions that have only just been started."""
 
     def __init__(self, clock: Callable[[], float]) -> None:
         self._clock = clock
@@ -64,7 +64,7 @@ class RecentLooks:
             look.grant_secret = call.grant_secret
 
     def track_running(self, namespace: str, execution_id: str) -> None:
-        """Remember that an execution has just been claimed."""
+        """Remember that an execution has just been started."""
         self._make_room()
         self._running[namespace, execution_id] = self._clock()
 

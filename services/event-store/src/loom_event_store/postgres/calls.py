@@ -195,7 +195,10 @@ def _add_tags(made: FunctionCall[A], tags: Mapping[ExecutionId, tuple[str, ...]]
 
 def _build_started(call: c.Start, incarnation: Incarnation) -> c.Started:
     started = ExecutionRef(namespace=call.namespace, execution_id=call.execution_id, incarnation=incarnation)
-    return c.Started(execution=started, chain=Chain(incarnation), token=Token(0), status=Status.PENDING, created=True)
+    chain = Chain(incarnation)
+    return c.Started(
+        execution=started, chain=chain, token=Token(0), status=Status.PENDING, created=True, is_first_try=True
+    )
 
 
 def _start_child(call: c.StartChild, limits: Limits, incarnations: Incarnations) -> FunctionCall[c.ChildStarted] | None:

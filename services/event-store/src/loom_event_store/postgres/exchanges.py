@@ -27,6 +27,7 @@ async def exchange_jobs(at: Statements, call: c.ExchangeJobs, limits: Limits) ->
         workflows=call.workflows,
         jobs=[start.workflow_key for start in call.starts],
         starts=[start.payload for start in call.starts],
+        ttls=[start.ttl_ms for start in call.starts],
         room=call.room - (len(call.ends) - len(numbers)),
         grant_hash=grant_hash(call.grant_secret),
         owner=call.owner,

@@ -34,9 +34,9 @@ async def make_and_hand_over(
     namespace, awaited = _choose_awaited(calls, waiting_claims)
     work = {id: queue for call in awaited for id, queue in call.work}
     with waiting_claims.lend(namespace, set(work.values())) as polls:
-        if lent := [poll for poll in polls if coverage.HAND_OVER.covers(poll.call)]:
+        if lent := [poll for poll in polls if coverage.HAND_OVER.covers(poll.call) and _list_wanted(poll, statement)]:
             try:
-                made = await at.make(statement, given, offer=_describe(namespace, list(work), lent))
+                made = await at.make(statement, given, offer=_describe(namespace, list(work), lent, statement))
             except BaseException as error:
                 _doubt(lent)
                 if not isinstance(error, asyncpg.PostgresError) or is_lost(error):
@@ -57,14 +57,23 @@ def _choose_awaited(calls: _Calls, waiting_claims: WaitingClaims) -> tuple[str, 
     return namespace, [call for call in awaited if call.parameters["namespace"] == namespace]
 
 
-def _describe(namespace: str, ids: list[str], lent: Sequence[WaitingClaim]) -> Parameters:
-    polls = [_describe_poll(poll.call) for poll in lent]
+def _list_wanted(poll: WaitingClaim, statement: str) -> Sequence[str]:
+    """Return the workflows that the statement may claim for the poll."""
+    if not statement.startswith("make_starts") or not poll.call.starts:
+        return poll.call.workflows
+    # A new job is quicker if the poll begins it. After a hand-over it would need a run, and a commit for its step.
+    jobs = {start.workflow_key for start in poll.call.starts}
+    return [key for key in poll.call.workflows if key not in jobs]
+
+
+def _describe(namespace: str, ids: list[str], lent: Sequence[WaitingClaim], statement: str) -> Parameters:
+    polls = [_describe_poll(poll.call) | {"workflows": _list_wanted(poll, statement)} for poll in lent]
     limits = {"log_events": LOGS_EVENTS, "tail_events": TAIL_EVENTS, "bytes": LOGS_BYTES}
     return {"namespace": namespace, "ids": ids, "polls": polls, **limits}
 
 
 def _describe_poll(call: c.ClaimRunnable) -> Parameters:
-    names = ("queue", "workflows", "max", "owner", "ttl_ms", "replay", "tails_from")
+    names = ("queue", "max", "owner", "ttl_ms", "replay", "tails_from")
     return {name: getattr(call, name) for name in names} | {"grant_hash": grant_hash(call.grant_secret)}
 
 

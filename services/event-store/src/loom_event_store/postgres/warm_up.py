@@ -34,5 +34,5 @@ async def _run_frequent(connection: Connection) -> None:
     await at.run(
         "claim_runnable", **_NOBODY, workflows=[], max=0, ttl_ms=0, replay=None, quarantined=False, backlog=None
     )
-    nothing: dict[str, list[object]] = {"workflows": [], "jobs": [], "starts": [], "ends": []}
+    nothing: dict[str, list[object]] = {"workflows": [], "jobs": [], "starts": [], "ttls": [], "ends": []}
     await at.run("exchange_jobs", **_NOBODY, **nothing, room=0, ttl_ms=0, replay=0, bytes=0)

@@ -1,5 +1,34 @@
 -- Work that is due, and whose hint may have been lost.
 
+-- name: may_be_due (postgres)
+-- 0 if a sweep of this kind is sure to find nothing. Each part reads one entry of the index that the sweep would read
+SELECT CASE CAST(:kind AS text)
+    WHEN 'overdue' THEN num_nonnulls(
+        (SELECT id FROM own.outbox WHERE dead_at IS NULL ORDER BY id LIMIT 1),
+        (SELECT wake_at FROM own.heads WHERE status = 'parked' AND wake_at <= clock.now ORDER BY wake_at LIMIT 1)
+    )
+    WHEN 'satisfied' THEN num_nonnulls(
+        (SELECT id FROM own.outbox WHERE dead_at IS NULL ORDER BY id LIMIT 1),
+        (SELECT pause FROM own.held_parks LIMIT 1),
+        (SELECT id FROM own.budgets WHERE is_watched ORDER BY namespace, id LIMIT 1),
+        (SELECT edge FROM own.edges WHERE status <> 'open' AND consumed_at_seq IS NULL AND NOT ignored AND NOT judged
+          ORDER BY edge LIMIT 1)
+    )
+    WHEN 'cancels' THEN num_nonnulls((
+        SELECT cancel_deadline FROM own.heads
+         WHERE status IN ('pending', 'running', 'parked') AND cancel_deadline <= clock.now ORDER BY cancel_deadline LIMIT 1
+    ))
+    WHEN 'deadlines' THEN num_nonnulls((
+        SELECT deadline_at FROM own.heads
+         WHERE status IN ('pending', 'running', 'parked') AND deadline_at <= clock.now AND cancel_requested_at IS NULL
+         ORDER BY deadline_at LIMIT 1
+    ))
+    WHEN 'closes' THEN num_nonnulls((
+        SELECT child_incarnation FROM own.edges WHERE status = 'open' AND orphaned ORDER BY child_incarnation LIMIT 1
+    ))
+    END
+  FROM (SELECT own.instant() AS now) AS clock;
+
 -- name: due_overdue (postgres)
 SELECT * FROM own.heads
  WHERE status = 'parked' AND park_seq IS NOT NULL AND wake_at IS NOT NULL AND wake_at <= :before AND head > :after

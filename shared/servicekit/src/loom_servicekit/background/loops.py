@@ -27,7 +27,7 @@ class Loop:
 
     After failures the delay grows up to `cap_ms`, and waking the loop doesn't shorten it. Until its first success,
     it begins at STARTING_MS however rare the rounds are, because processes start in any order. On stop, the current
-    round has `stop_ms` to finish.
+    round has `stop_ms` to finish. The first round begins after `first_ms`.
     """
 
     def __init__(
@@ -36,6 +36,7 @@ class Loop:
         step: Step,
         *,
         every_ms: int,
+        first_ms: int = 0,
         cap_ms: int = CAP_MS,
         stop_ms: int = STOP_MS,
         rng: Random | None = None,
@@ -44,6 +45,7 @@ class Loop:
         self._name = name
         self.step = step
         self._every_ms = every_ms
+        self._first_ms = first_ms
         self._cap_ms = cap_ms
         self._stop_ms = stop_ms
         self._rng = rng or Random()
@@ -86,6 +88,8 @@ class Loop:
             await self._ended.wait_for(lambda: self.rounds >= rounds)
 
     async def _run(self) -> None:
+        if self._first_ms:
+            await self._wait(self._first_ms)
         while not self._stopping.is_set():
             self._woken.clear()
             delay_ms = await self._round()

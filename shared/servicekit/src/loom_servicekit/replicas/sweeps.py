@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Sequence
-from math import ceil
+from math import ceil, inf
 from typing import Literal
 
 from loom import metrics, tracing
@@ -21,6 +21,7 @@ EVERY_MS = 5_000
 PAGE = 500
 AT_ONCE = 16
 HINT_MS = 2_000  # more recent work may still be done by the handler of its hint
+SPARE_ROUNDS = 1.5  # of a leader lease that are left at its renewal; with less, a late round would lose the lease
 HURRY = 5  # times as many rounds while hints are stuck
 
 SweepHandler = Callable[[Due], Awaitable[bool]]
@@ -51,6 +52,7 @@ class Sweep:
         self._grace_ms = grace_ms
         self._every_ms = every_ms
         self._is_hurried = False
+        self._renews_at = -inf  # on the loop's clock
         self._loop = Loop(f"sweep of {kind}", self.step, every_ms=every_ms)
         self.found = 0
         self.unannounced = 0  # how many of these had a hint that was late or lost
@@ -74,7 +76,7 @@ class Sweep:
         self._is_hurried = False
         failures: list[Exception] = []
         cursor, more, before = None, True, self.unannounced
-        while more and await self._leadership.acquire_or_renew():
+        while more and await self._keep_lead(is_first_page=cursor is None):
             page = await self._store.ask(ListDue(kind=self._kind, grace_ms=grace_ms, cursor=cursor, limit=PAGE))
             self._is_hurried = page.outbox_age_ms >= HINT_MS
             failures += await self._handle_all(page.items)
@@ -90,6 +92,14 @@ class Sweep:
             self._leadership.forget()
             raise failures[0]
         return ceil(self._every_ms / HURRY) if self._is_hurried else None
+
+    async def _keep_lead(self, *, is_first_page: bool) -> bool:
+        """Return whether this replica leads. A short round only renews a lease that may not last until the next."""
+        now = asyncio.get_running_loop().time()
+        if is_first_page and self._leadership.is_leader and now < self._renews_at:
+            return True
+        self._renews_at = now + (self._leadership.ttl_ms - SPARE_ROUNDS * self._every_ms) / 1000
+        return await self._leadership.acquire_or_renew()
 
     async def _handle_all(self, findings: Sequence[Due]) -> list[Exception]:
         failures: list[Exception] = []

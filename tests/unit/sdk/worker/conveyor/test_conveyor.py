@@ -10,9 +10,10 @@ import pytest
 
 import loom
 from loom import metrics
-from loom.errors import Forbidden, StoreUnavailable
+from loom.errors import Forbidden, Invalid, StoreUnavailable
 from loom.flow import Limit
 from loom.kernel import calls as c
+from loom.kernel.model.gates import NEWEST_RULES
 from loom.worker.attempts.first_attempts import FirstAttempt
 from loom.worker.commands.commands import StepCommand
 from loom.worker.conveyor import conveyed_job, conveyor
@@ -106,19 +107,19 @@ async def until_begun(id):
 @pytest.mark.parametrize("seconds", [0, 0.2])
 @on_loom
 async def test_a_backlog_needs_no_append(env, seconds):
-    """Only the jobs of the first poll get runs, also if they wait for a network."""
+    """No job gets a run, even if it waits for a network."""
     jobs, wire = await fill(env, nap, 60, seconds), Wire(env)
 
     env.work(nap, store=wire, concurrency=PLACES)
 
     await check_once(jobs)
-    assert wire.calls[c.Append] == 2 * PLACES
+    assert not wire.calls[c.Append]
     assert wire.calls[c.ExchangeJobs] < 30
 
 
 @on_loom
 async def test_only_a_recorded_trace_needs_a_run(env):
-    """A job that has begun on the conveyor has the same spans as one from the first poll."""
+    """A job that has begun on the conveyor has the same spans, whether a poll or an exchange has begun it."""
     with record_spans() as spans:
         jobs, wire = await fill(env, nap, 1, prefix="polled"), Wire(env)
         with start_unsampled_trace():
@@ -133,19 +134,107 @@ async def test_only_a_recorded_trace_needs_a_run(env):
     polled, begun = (sorted(names) for names in own if names)
     assert polled == begun
     assert "begun0" in wire.begun
-    assert wire.calls[c.Append] == 2 * PLACES + 1
+    assert wire.calls[c.Append] == 2
 
 
 @on_loom
-async def test_a_trickle_makes_no_exchange(env):
-    """A long poll gets a job sooner."""
+async def test_a_single_job_needs_its_poll_and_one_exchange(env):
     wire = Wire(env)
     env.work(nap, store=wire)
 
     for number in range(5):
         await (await fill(env, nap, 1, prefix=f"t{number}-"))[0].result()
 
-    assert not wire.calls[c.ExchangeJobs]
+    assert wire.calls[c.ExchangeJobs] == 5
+    assert not wire.calls[c.Append]
+
+
+@on_loom
+async def test_a_job_from_a_poll_has_a_whole_lease(env):
+    """The short lease of a poll would expire if the function blocked the renewals."""
+    env.work(nap, ttl_ms=50_000)
+    (job,) = await fill(env, nap, 1, 0.5)
+    await until_begun(job.id)
+
+    head = await env.client.get(job.id)
+
+    assert head.lease_until - head.status_at == 50_000
+
+
+@on_loom
+async def test_a_job_goes_to_another_worker_if_steps_have_taken_its_place(env):
+    """The first worker's poll was already waiting. The job keeps its first attempt."""
+    goes_on = asyncio.Event()
+
+    @loom.step
+    async def hold() -> None:
+        await goes_on.wait()
+
+    @loom.workflow
+    async def crowd(ctx: loom.Context) -> None:
+        await asyncio.gather(hold(), hold())
+
+    @loom.job(retry=None)
+    async def count() -> int:
+        return loom.this_step().attempt
+
+    env.work(crowd, count, concurrency=2)
+    flow = await env.client.start(crowd)
+    await asyncio.sleep(0.5)
+    job = await env.client.start(count)
+    await asyncio.sleep(0.5)
+    assert "STEP_STARTED" in [event.kind async for event in env.client.events(job.id)]
+    assert not (await env.client.get(job.id)).ended
+
+    env.work(count)
+
+    assert await job.result(timeout=10) == 1
+    goes_on.set()
+    await flow.result()
+
+
+class OlderServer(Wire):
+    """A store that refuses what the previous release doesn't know."""
+
+    refusals = 0
+
+    async def ask(self, call):
+        """Make the call."""
+        if getattr(call, "starts", ()):
+            self.refusals += 1
+            raise Invalid("starts: unknown member")
+        return await super().ask(call)
+
+
+async def switch_gate(env, *, on):
+    await env.memory.ask(c.SwitchFeature(name=NEWEST_RULES, on=on))
+
+
+@pytest.mark.parametrize(("has_seen_gate", "refusals"), [(False, 0), (True, 1)], ids=["upgrade", "rollback"])
+@on_loom
+async def test_a_worker_polls_a_server_of_the_previous_release(env, has_seen_gate, refusals):
+    await switch_gate(env, on=has_seen_gate)
+    env.work(nap, store=(server := OlderServer(env)))
+    await asyncio.sleep(1)
+    await switch_gate(env, on=False)
+
+    await check_once(await fill(env, nap, 3))
+
+    assert server.refusals == refusals
+
+
+@on_loom
+async def test_polls_begin_jobs_once_the_upgrade_is_over(env):
+    """The first job with today's replay rules shows that."""
+    await switch_gate(env, on=False)
+    env.work(nap, store=(wire := Wire(env)))
+    await asyncio.sleep(1)
+    await switch_gate(env, on=True)
+
+    for number in range(5):
+        await (await fill(env, nap, 1, prefix=f"t{number}-"))[0].result()
+
+    assert wire.calls[c.Append] == 2
 
 
 @on_loom

@@ -276,7 +276,7 @@ def test_only_supported_options_enter_the_conveyor(option):
     options = {"queue": "q", option: (IN_LANE | IN_RUNS)[option]}
     job = in_backlog if option == "process" else loom.job(**options)(send_mail)  # a process must import its job
 
-    assert bool(list_kinds({job.key: job}, "q")) is (option in IN_LANE)
+    assert bool(list_kinds({job.key: job}, "q", 1_000)) is (option in IN_LANE)
 
 
 @pytest.mark.parametrize("options", [{"timeout": 2.9}, {"queue": "elsewhere"}, {"transaction": lambda: None}])
@@ -284,7 +284,7 @@ def test_a_job_that_needs_its_run_from_the_start_stays_out(options):
     """Only a run watches a timeout, routes a step, and keeps a receipt."""
     job = loom.job(**options)(send_mail)
 
-    assert not list_kinds({job.key: job}, "q")
+    assert not list_kinds({job.key: job}, "q", 1_000)
 
 
 def test_each_field_of_a_head_is_decided():

@@ -202,7 +202,7 @@ async def test_why_advises_no_second_pause(env):
 PASSES = partial(test_a_mail_passes_a_paused_backlog_that_still_gets_its_holds, scope="step", has_conveyor=False)
 USELESS = test_why_advises_no_pause_that_would_not_help
 MUTANTS = (
-    (loom.Worker._poll, "pauses.may_hold", "False", PASSES),
+    (loom.Worker._poll, "if pauses.may_hold", "if False", PASSES),
     (
         loom.Worker._poll,
         "if past_pauses and",

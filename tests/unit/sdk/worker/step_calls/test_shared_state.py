@@ -531,7 +531,7 @@ async def test_a_thread_may_reuse_the_list_that_it_has_returned(env):
         return wrap_future(call)
 
     wrap_future = asyncio.wrap_future
-    env.work(export)
+    env.work(export)._has_conveyor = False  # its tasks wait for their threads in another way
     with mock.patch("asyncio.wrap_future", wait_for_reuse):
         assert await (await env.client.start(export, "ada")).result() == ["ada"]
 

@@ -9,6 +9,7 @@ from loom.ids import (
     strict_dataclass,
 )
 from loom.kernel.calls.call import Call
+from loom.kernel.calls.jobs import BegunJob, JobStart
 from loom.kernel.calls.leases import Claimed
 
 
@@ -16,6 +17,12 @@ from loom.kernel.calls.leases import Claimed
 class Claims:
     items: tuple[Claimed, ...]
     """The executions that you now own. The list is empty if none became runnable in time."""
+    begun: tuple[BegunJob, ...] = ()
+    """The new jobs among your `starts` whose step the store has recorded as started. You own them, too."""
+
+    @property
+    def count(self) -> int:
+        return len(self.items) + len(self.begun)
 
 
 @strict_dataclass
@@ -93,4 +100,9 @@ class ClaimRunnable(Call[Claims]):
     """Claim nothing of a lower priority, and nothing of the backlog's kinds at the same priority.
 
     If nothing else is runnable, claim one such execution that has a cancel request. This call never waits.
+    """
+    starts: tuple[JobStart, ...] = ()
+    """The jobs among the workflows whose new executions the store may begin, as in an exchange.
+
+    This needs `replay`, and has no effect with `quarantined`, `cancelled` or `backlog`. A retry returns all in `items`.
     """

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import field
 from typing import Literal
 
 from loom.ids import (
@@ -35,6 +36,8 @@ class Started:
     """The status of the execution."""
     created: bool
     """False if the execution already existed."""
+    is_first_try: bool = field(default=False, compare=False, metadata={"hidden": True})
+    """True if the store knows that this is no retry. A retry has the same response, even after the execution's end."""
 
 
 @strict_dataclass

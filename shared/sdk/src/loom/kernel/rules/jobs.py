@@ -35,7 +35,12 @@ def check_exchange(call: c.ExchangeJobs, limits: Limits) -> None:
         check_together([end.credential.execution_id for end in call.ends])
     for end in call.ends:
         check_own(end.credential, call.namespace, end.credential.execution_id)
-    for start in call.starts:
+    check_starts(call.starts, limits)
+
+
+def check_starts(starts: tuple[c.JobStart, ...], limits: Limits) -> None:
+    """Raise TooLarge if the event of a start is over the limit."""
+    for start in starts:
         check_sizes((NewEvent(kind=EventKind.STEP_STARTED, payload=start.payload),), limits, ())
 
 
@@ -55,6 +60,30 @@ def make_poll(call: c.ExchangeJobs, most: int) -> c.ClaimRunnable:
     )
 
 
+def make_exchange(poll: c.ClaimRunnable) -> c.ExchangeJobs | None:
+    """Return the exchange without ends that makes the claims of a poll, or None if the poll can't begin a job."""
+    if not poll.starts or poll.replay is None or poll.quarantined or poll.cancelled or poll.backlog:
+        return None
+    return c.ExchangeJobs(
+        namespace=poll.namespace,
+        queue=poll.queue,
+        workflows=poll.workflows,
+        starts=poll.starts,
+        room=poll.max,
+        grant_secret=poll.grant_secret,
+        owner=poll.owner,
+        ttl_ms=poll.ttl_ms,
+        replay=poll.replay,
+        tails_from=poll.tails_from,
+        spares_expired=poll.spares_expired,
+    )
+
+
+def make_claims(answer: c.Exchanged) -> c.Claims:
+    """Return the response to a poll, given the response to its exchange."""
+    return c.Claims(items=answer.claimed, begun=answer.begun)
+
+
 def is_plain_end(end: c.JobEnd, limits: Limits) -> bool:
     """Return whether an end is within the limits, changes no debt and refers to no large value."""
     own = end.credential
@@ -70,7 +99,7 @@ def is_plain_end(end: c.JobEnd, limits: Limits) -> bool:
 
 
 def end_job(view: View, end: c.JobEnd, tx: TxContext) -> Change:
-    """Complete a job, and answer whether its end is stored. `exchange_v1.sql` has the same rule."""
+    """Complete a job, and answer whether its end is stored. `exchange_v2.sql` has the same rule."""
     own = end.credential
     head = view.head_of(own.incarnation) if is_plain_end(end, tx.limits) else None
     if head is None or not is_link_of(head, own):
@@ -108,7 +137,7 @@ def _is_untouched(view: View, head: Head) -> bool:
 def can_begin(head: Head, replay: int, tx: TxContext) -> bool:
     """Return whether a head that was just claimed is that of a new job, which nothing keeps from beginning at once.
 
-    `exchange_v1.sql` has the same rule.
+    `exchange_v2.sql` has the same rule.
     """
     is_new = head.last_seq == 1 and head.link == 1 and head.token.counter == 1
     # A worker of the previous release would give the rerun of such a job another idempotency key.
@@ -133,6 +162,8 @@ def begin_job(view: View, call: c.ExchangeJobs, claimed: c.Claimed, tx: TxContex
         return Change((), claimed)
     changes = ChangeBuilder(view, replace(tx, traceparent=head.traceparent), head)
     changes.add(EventKind.STEP_STARTED, step.payload)
+    if step.ttl_ms is not None:
+        changes.update_head(lease_until=Instant(tx.now + step.ttl_ms), lease_ms=step.ttl_ms)
     begun = c.BegunJob(
         execution_id=head.execution_id,
         incarnation=head.incarnation,
@@ -164,7 +195,7 @@ def build_head(call: c.ExchangeJobs, job: c.BegunJob, step: c.JobStart) -> Head:
         unfenced=False,
         token=job.token,
         owner=call.owner,
-        lease_until=Instant(job.claimed_at + call.ttl_ms),
+        lease_until=Instant(job.claimed_at + (step.ttl_ms or call.ttl_ms)),
         status=Status.RUNNING,
         last_seq=STEP_SEQ,
         workflow=workflow,

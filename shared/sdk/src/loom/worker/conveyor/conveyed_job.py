@@ -105,7 +105,7 @@ class ConveyedJob:
             recorded_at=head.created_at,
             traceparent=head.traceparent,
         )
-        self._lease = Lease(self.credential, grant.requested_at + grant.call.ttl_ms / 1000, self)
+        self._lease = Lease(self.credential, grant.requested_at + grant.runtime.ttl_ms / 1000, self)
         self._converter = TODAY.converter(has_codec=self._runtime.codec is not None)
         self._values = Values(_refuse_call, head.namespace, self._runtime.codec, head.subject)
         self._pending = c.PendingWork()
@@ -340,7 +340,7 @@ class ConveyedJob:
             traceparent=head.traceparent,
         )
         # A run that has less than a whole lease renews it before an attempt, and so hears of a cancel or a new owner.
-        left_ms = min(int((self._lease.valid_until - self._loop.time()) * 1000), self._grant.call.ttl_ms - 1)
+        left_ms = min(int((self._lease.valid_until - self._loop.time()) * 1000), self._runtime.ttl_ms - 1)
         claimed = c.Claimed(
             credential=self.credential,
             lease_until=Instant(self._now() + left_ms),

@@ -17,6 +17,7 @@ from loom.kernel import calls as c
 from loom.kernel.model.backoff import full_jitter_ms
 from loom.kernel.model.heads import Head
 from loom.kernel.model.replay_rules import REPLAY
+from loom.kernel.rules.jobs import make_exchange
 from loom.worker.attempts.first_attempts import HOLD_S
 from loom.worker.conveyor.conveyed_job import ConveyedJob, Grant
 from loom.worker.conveyor.kinds import Kind
@@ -56,8 +57,8 @@ class ConveyorHost:
     on_polled: Callable[[bool], None]
     """Gets whether more work probably waits."""
     on_begun: Callable[[ConveyedJob], None]
-    start_run: Callable[[c.Claimed, float, Inheritance], asyncio.Task[None]]
-    """Starts the run of a job that has left the conveyor. The run gets the job's place."""
+    start_run: Callable[[c.Claimed, float, Inheritance, bool], asyncio.Task[None]]
+    """Starts the run of a job that has left the conveyor, with its place. Without one, the run hands the job back."""
     dispatch: Callable[[c.Claimed, float], Coroutine[Any, Any, object]]
     """Starts the run of another execution, with a place of the conveyor."""
     enlist: Callable[[c.Claimed, float], None]
@@ -67,12 +68,16 @@ class ConveyorHost:
 
 
 class Conveyor:
-    """Takes over from the polls of a claim loop while its queue has a backlog of jobs."""
+    """Runs the jobs that a claim loop's polls have begun, and replaces those polls while the queue has a backlog.
+
+    `has_new_servers`: no server of the previous release is left, which would refuse the calls that begin jobs.
+    """
 
     has_backlog = False
     """True while the claim loop should give its places to the conveyor, instead of polling."""
 
-    def __init__(self, host: ConveyorHost, kinds: Mapping[str, Kind]) -> None:
+    def __init__(self, host: ConveyorHost, kinds: Mapping[str, Kind], *, has_new_servers: bool) -> None:
+        self.has_new_servers = has_new_servers
         self._is_asking = False  # the claim loop waits for a place, in order to give it to the conveyor
         self._host = host
         self._kinds = kinds
@@ -98,13 +103,28 @@ class Conveyor:
         """True if the conveyor is open, and the worker can take a new execution."""
         return not self._is_closed and self._make_poll(1).max > 0
 
-    def track_backlog(self, claims: c.Claims) -> None:
-        """Take over if a poll that seems to have left more work has found a job.
+    def add_starts(self, poll: c.ClaimRunnable) -> c.ClaimRunnable:
+        """Return the poll with the jobs that the store may begin."""
+        is_open = self.has_new_servers and not self._is_closed and self._loop.time() >= self._rests_until
+        return replace(poll, starts=self._starts) if is_open and self._starts else poll
 
-        A job with today's replay rules also shows that no store of the previous release is left, which lacks the call.
-        """
+    async def take_claims(self, poll: c.ClaimRunnable, claims: c.Claims, requested_at: float) -> None:
+        """Run the jobs that a poll has begun. Steps may have taken their places while the poll was waiting."""
+        if not self.has_new_servers:
+            # An execution only gets today's replay rules once their gate is on.
+            self.has_new_servers = any(each.head.replay_rules == REPLAY for each in claims.items)
+        if claims.begun:
+            call = make_exchange(poll)
+            assert call is not None
+            places = min(len(claims.begun), self._host.places.free)
+            for _ in range(places):
+                await self._host.places.take()
+            self._begin(call, claims.begun, requested_at, places)
+
+    def track_backlog(self, claims: c.Claims) -> None:
+        """Take over if a poll that seems to have left more work has found a job."""
         if self._loop.time() >= self._rests_until:
-            self.has_backlog |= any(self._is_new_job(each.head) for each in claims.items)
+            self.has_backlog |= bool(claims.begun) or any(self._is_new_job(each.head) for each in claims.items)
 
     def _is_new_job(self, head: Head) -> bool:
         is_new = head.last_seq == 1 and head.parent_key is None and head.replay_rules == REPLAY
@@ -163,10 +183,10 @@ class Conveyor:
             self._is_due = True
             self._loop.call_soon(self._send, context=self._variables.copy())
 
-    def _start_run(self, job: ConveyedJob) -> asyncio.Task[None]:
+    def _start_run(self, job: ConveyedJob, *, has_place: bool = True) -> asyncio.Task[None]:
         job.close()
         claimed, inheritance = job.describe_claim()
-        task = self._variables.copy().run(self._host.start_run, claimed, self._loop.time(), inheritance)
+        task = self._variables.copy().run(self._host.start_run, claimed, self._loop.time(), inheritance, has_place)
         if (first := inheritance.first) is not None:
             task.add_done_callback(lambda _: first.abandon(), context=self._variables.copy())
         return task
@@ -260,7 +280,7 @@ class Conveyor:
             self.has_backlog = bool(answer.begun) and self._loop.time() >= self._rests_until
             self._host.on_polled(len(answer.begun) + len(answer.claimed) >= call.room)
         if answer.begun:
-            self._begin(call, answer.begun, requested_at)
+            self._begin(call, answer.begun, requested_at, len(answer.begun))
             left -= len(answer.begun)
         for claimed in map(_shorten_lease, answer.claimed):
             if left:
@@ -319,7 +339,7 @@ class Conveyor:
             metrics.WORKER_STEPS.add(stored, outcome="completed")
         return stored
 
-    def _begin(self, call: c.ExchangeJobs, begun: tuple[c.BegunJob, ...], requested_at: float) -> None:
+    def _begin(self, call: c.ExchangeJobs, begun: tuple[c.BegunJob, ...], requested_at: float, places: int) -> None:
         offset_ms = begun[-1].claimed_at - round(self._loop.time() * 1000)
         grant = Grant(
             runtime=self._host.runtime,
@@ -330,9 +350,11 @@ class Conveyor:
             threads=ThreadBatch(),
         )
         jobs = [ConveyedJob(each, self._kinds[each.workflow_key], grant) for each in begun]
-        for job in jobs:
+        for number, job in enumerate(jobs):
             self._host.on_begun(job)
-            if self._is_closed:
+            if number >= places:
+                self._start_run(job, has_place=False)
+            elif self._is_closed:
                 self._start_run(job)
             else:
                 self._running[job] = None

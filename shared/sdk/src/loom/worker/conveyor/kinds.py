@@ -48,7 +48,7 @@ class Kind:
         return TODAY.converter(has_codec=False).read_result_type(self.step.plain)
 
 
-def list_kinds(workflows: Mapping[str, Workflow[..., Any]], queue: str) -> dict[str, Kind]:
+def list_kinds(workflows: Mapping[str, Workflow[..., Any]], queue: str, ttl_ms: int) -> dict[str, Kind]:
     """Return the jobs among a worker's workflows that may take the conveyor on this queue, by their keys."""
     kinds = {}
     for key, job in workflows.items():
@@ -57,7 +57,9 @@ def list_kinds(workflows: Mapping[str, Workflow[..., Any]], queue: str) -> dict[
             step._is_job = True
             # The claim writes this event before anybody has seen the input, so it has no digest of the arguments.
             started = encode(p.StepStarted(command=command, type=RunStep.TYPE, of_job=True))
-            kinds[key] = Kind(job=job, step=step, command=command, start=c.JobStart(workflow_key=key, payload=started))
+            # The short lease of a poll could expire while the function blocks the renewals.
+            start = c.JobStart(workflow_key=key, payload=started, ttl_ms=ttl_ms)
+            kinds[key] = Kind(job=job, step=step, command=command, start=start)
     return kinds
 
 

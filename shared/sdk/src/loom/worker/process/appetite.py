@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 
 from loom.client.workflow_ref import WorkflowRef
@@ -28,14 +28,14 @@ class Appetite:
         self.most = 1
         self.wait_ms = wait_ms
 
-    def track(self, asked: int, got: Sequence[c.Claimed]) -> None:
+    def track(self, asked: int, got: c.Claims) -> None:
         """Remember the response to a poll."""
-        if not {claimed.head.workflow for claimed in got} <= self._jobs:
+        if not {claimed.head.workflow for claimed in got.items} <= self._jobs:
             self.most = CLAIMS_MAX
             self.wait_ms = min(self._usual_wait_ms, FOLLOWING_MS)
             return
         self.wait_ms = self._usual_wait_ms
-        if len(got) < asked:
-            self.most = len(got) + 1  # a response with room to spare saves the store its next read
+        if got.count < asked:
+            self.most = got.count + 1  # a response with room to spare saves the store its next read
         elif asked == self.most:  # otherwise the free places were the bound
             self.most = min(2 * asked, CLAIMS_MAX)

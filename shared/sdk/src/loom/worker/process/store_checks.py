@@ -23,8 +23,8 @@ class WrongLease(ValueError):
     """`ttl_ms` is outside the store's limits for leases."""
 
 
-async def read_limits(store: EventStore, owner: str) -> Limits:
-    """Return the store's limits. Raises IncompatibleStore if its version doesn't fit."""
+async def read_store(store: EventStore, owner: str) -> c.StoreInfo:
+    """Return the store's limits and gates. Raises IncompatibleStore if its version doesn't fit."""
     info = await store.ask(c.ReadStore())
     if info.port_version < PREVIOUS_PORT_VERSION:
         raise IncompatibleStore(
@@ -34,7 +34,7 @@ async def read_limits(store: EventStore, owner: str) -> Limits:
         raise IncompatibleStore(reason)
     if outdated := why_outdated(owner, REPLAY, info.features):
         logger.warning("%s", outdated)
-    return info.limits
+    return info
 
 
 def check_lease(ttl_ms: int, limits: Limits) -> None:

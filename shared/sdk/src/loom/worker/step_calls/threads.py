@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import math
+from collections import deque
 from collections.abc import Callable
 from concurrent.futures import Executor, Future
 from contextlib import suppress
@@ -24,21 +25,33 @@ R = TypeVar("R")
 
 
 class StepThreads(Executor):
-    """An executor with at most `most` threads, each created when none is idle. Call `submit` from one thread only."""
+    """An executor with at most `most` threads, each created when none is idle. Call `submit` from one thread only.
+
+    Only one thread is woken at a time. If further calls wait, it wakes the next thread before it makes its own call.
+    Otherwise a batch would wake a thread for each call, and all but one would only wait for the GIL.
+    """
 
     def __init__(self, most: int) -> None:
         self._most: float = most
         self._made = 0
         self._open: set[Future[Any]] = set()  # the calls that wait or run
-        self._work: SimpleQueue[tuple[Future[Any], Callable[[], Any]] | None] = SimpleQueue()
+        self._work: deque[tuple[Future[Any], Callable[[], Any]]] = deque()
+        self._wakes: SimpleQueue[bool] = SimpleQueue()  # False ends a thread
+        self._is_waking = False
 
     def submit(self, function: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Future[R]:
         """Raises NoThreadError if the call needs a thread that the system refuses. The function then never runs."""
         self._start_threads(len(self._open) + 1)
         future: Future[R] = Future()
         self._open.add(future)
-        self._work.put((future, partial(function, *args, **kwargs)))
+        self._work.append((future, partial(function, *args, **kwargs)))
+        self._wake()
         return future
+
+    def _wake(self) -> None:
+        if self._work and not self._is_waking:
+            self._is_waking = True
+            self._wakes.put(True)
 
     def grow_to(self, most: int) -> None:
         """Raise the limit, to replace threads that hang. Call this from the thread that calls `submit`."""
@@ -56,13 +69,26 @@ class StepThreads(Executor):
         """End the threads after all submitted calls. Returns at once and cancels nothing, whatever the arguments."""
         self._most = math.inf  # so that `grow_to` starts no thread that nothing ends
         for _ in range(self._made):
-            self._work.put(None)
+            self._wakes.put(False)
 
     def _run(self) -> None:
-        while (work := self._work.get()) is not None:
-            _do(*work)
-            self._open.discard(work[0])
-            del work  # otherwise its result would stay in memory until the next call
+        goes_on = True
+        while goes_on:
+            goes_on = self._wakes.get()
+            self._is_waking = False
+            while self._do_next():
+                pass
+
+    def _do_next(self) -> bool:
+        """Make the oldest call that waits. Return False if there is none."""
+        try:
+            future, call = self._work.popleft()
+        except IndexError:
+            return False
+        self._wake()
+        _do(future, call)
+        self._open.discard(future)
+        return True
 
 
 async def outwait_shortage(start: Callable[[], R]) -> R:

@@ -1,6 +1,7 @@
 -- Complete jobs, and claim the next executions, in one transaction. `loom.stores.exchanges` takes the same steps for
 -- the other stores. It claims up to p_room executions in the order of `claims_v2`, less one for each end that is left
--- out. The claim of a new job of p_jobs also records its STEP_STARTED, whose payload is in p_starts.
+-- out. The claim of a new job of p_jobs also records its STEP_STARTED, whose payload is in p_starts. Such a job
+-- gets the lease in p_ttls, unless that is null.
 -- Returns four kinds of rows:
 --   - `item` from 1: this end is stored, perhaps by an earlier try.
 --   - `item` 0: the call has polled.
@@ -96,9 +97,9 @@ BEGIN
 END
 $$;
 
-CREATE OR REPLACE FUNCTION event_store.exchange_v1(
-    p_namespace text, p_queue text, p_workflows text[], p_jobs text[], p_starts text[], p_room integer,
-    p_grant_hash text, p_owner text, p_ttl_ms bigint, p_replay integer, p_bytes integer,
+CREATE OR REPLACE FUNCTION event_store.exchange_v2(
+    p_namespace text, p_queue text, p_workflows text[], p_jobs text[], p_starts text[], p_ttls bigint[],
+    p_room integer, p_grant_hash text, p_owner text, p_ttl_ms bigint, p_replay integer, p_bytes integer,
     p_ends event_store.job_end_v1[]
 ) RETURNS TABLE (
     item integer, claimed text, execution_id text, incarnation bigint, token bigint, workflow_key text, payload text,
@@ -172,7 +173,7 @@ BEGIN
                            AND (deadline_at IS NULL OR deadline_at > now)
                            AND (SELECT 1 FROM inbox WHERE head = h.head AND consumed_at_seq IS NULL LIMIT 1) IS NULL
                            AND NOT refers_to('', e.payload, e.types) AND strpos(e.payload, '"schedule":') = 0
-                       THEN p_starts[array_position(p_jobs, named.key)] END AS step
+                       THEN array_position(p_jobs, named.key) END AS job
                   FROM unnest(taken) WITH ORDINALITY AS each (head, place) JOIN heads AS h USING (head)
                  CROSS JOIN LATERAL (SELECT (workflow || '@' || code_version) COLLATE "default") AS named (key)
                   LEFT JOIN LATERAL (
@@ -183,13 +184,14 @@ BEGIN
                 UPDATE heads AS h SET
                     token = CASE WHEN is_claimed THEN token ELSE next_token(token, generation) END,
                     claims_without_progress = claims_without_progress + (NOT is_claimed)::integer,
-                    grant_hash = p_grant_hash, owner = p_owner, lease_until = now + p_ttl_ms, lease_ms = p_ttl_ms,
+                    grant_hash = p_grant_hash, owner = p_owner, lease_until = now + ttl_ms, lease_ms = ttl_ms,
                     status = 'running', status_at = CASE WHEN status = 'running' THEN status_at ELSE now END,
                     not_before = NULL, last_seq = last_seq + (step IS NOT NULL)::integer,
                     log_bytes = log_bytes + coalesce(octet_length(step), 0)
-                  FROM chosen WHERE h.head = chosen.head
-                RETURNING chosen.*, h.execution_id, h.incarnation, h.token, h.created_at, h.status_at, h.deadline_at,
-                          h."group", h.priority, h.has_total, h.subject, h.traceparent
+                  FROM chosen, LATERAL (SELECT p_starts[job], coalesce(p_ttls[job], p_ttl_ms)) AS start (step, ttl_ms)
+                 WHERE h.head = chosen.head
+                RETURNING chosen.*, step, h.execution_id, h.incarnation, h.token, h.created_at, h.status_at,
+                          h.deadline_at, h."group", h.priority, h.has_total, h.subject, h.traceparent
             ), logged AS (
                 INSERT INTO events (head, seq, kind, payload, fence, kernel, traceparent, recorded_at)
                 SELECT head, 2, 'STEP_STARTED', step, token, true, traceparent, now FROM changed WHERE step IS NOT NULL
