@@ -85,12 +85,13 @@ async def test_a_worker_whose_processes_all_wait_for_results_says_so(client, sto
         await until(lambda: "all processes of this worker have waited" in caplog.text)
         assert f"of {execution.id} does for resize-7" in caplog.text
 
-        (run,) = worker._runs.values()
+        waits = next(iter(worker._conveyors.values()))._host.runtime.result_waits
+        assert waits._waiters
         (process,) = worker._pool.watch._living
         process.kill()
         await await_status(client, execution, "failed")
 
-        assert not run._owned.runtime.result_waits._waiters
+        assert not waits._waiters
 
 
 @slow

@@ -133,15 +133,17 @@ async def test_split_waits_for_the_operator_to_promote(site):
 
 
 async def test_only_the_new_shard_calls_the_tickets_of_a_moved_namespace(site):
+    """Both shards have the rows of both waitlists."""
     code, printed = await site.split("--yes")
     assert code == 0, printed
     moved = EventStoreDatabase(
         *(site.standby.database_url(site.name, user) for user in ("keeper", "loom_app")), site.name
     )
+    await site.standby.execute("DROP TABLE event_store.test_clock", site.name)  # the new store brings its own
 
     async with on_postgres("postgres", moved) as east:
         for subject, namespace in ((site.subject, "kept"), (east, "gone")):
-            await subject.pass_time(1_000)
+            await subject.pass_time(10_000)
             (waitlist,) = (await subject.store.ask(c.ListDueWaitlists())).items
             called = await subject.store.ask(c.CallTickets(namespace=waitlist.namespace, rate="api", key=waitlist.key))
 

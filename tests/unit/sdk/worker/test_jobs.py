@@ -64,7 +64,7 @@ def read_key() -> str:
 
 @on_loom
 async def test_no_profile_function_slows_a_job_down(env):
-    env.work(add)
+    env.work(add)._has_conveyor = False  # it runs no workflow function, so it has no watcher anyway
 
     with patch.object(checks, "make_watcher", wraps=checks.make_watcher) as make_watcher:
         assert await (await env.client.start(add, 1)).result() == 2

@@ -67,7 +67,7 @@ def _list_wanted(poll: WaitingClaim, statement: str) -> Sequence[str]:
 
 
 def _describe(namespace: str, ids: list[str], lent: Sequence[WaitingClaim], statement: str) -> Parameters:
-    polls = [_describe_poll(poll.call) | {"workflows": _list_wanted(poll, statement)} for poll in lent]
+    polls = [{**_describe_poll(poll.call), "workflows": _list_wanted(poll, statement)} for poll in lent]
     limits = {"log_events": LOGS_EVENTS, "tail_events": TAIL_EVENTS, "bytes": LOGS_BYTES}
     return {"namespace": namespace, "ids": ids, "polls": polls, **limits}
 

@@ -472,15 +472,18 @@ def test_a_process_takes_back_every_change_that_no_import_has_made(folder):
     assert dict(os.environ) == {**before, "SHOP_HOME": str(folder)}
 
 
+@pytest.mark.parametrize("has_conveyor", [False, True])
 @pytest.mark.parametrize(("workers", "status"), [(1, "completed"), (2, "blocked")])
 @on_loom
-async def test_a_concurrency_of_one_allows_the_change_in_the_only_worker_of_a_process(env, folder, workers, status):
+async def test_a_concurrency_of_one_allows_the_change_in_the_only_worker_of_a_process(
+    env, folder, workers, status, has_conveyor
+):
     @loom.job
     def export(customer: str) -> None:
         os.chdir(customer)
 
     for _ in range(workers):
-        env.work(export, concurrency=1)
+        env.work(export, concurrency=1)._has_conveyor = has_conveyor
 
     assert await finish(env, export, "ada") == status
 
@@ -557,7 +560,7 @@ async def test_an_async_job_may_reuse_the_list_that_another_has_returned(env):
 ROWS = partial(test_no_job_commits_the_rows_of_another_attempt, options={})
 BLOCKS = partial(test_a_job_blocks_before_it_changes_the_process, is_async=False)
 GOES_ON = test_a_change_that_is_the_same_for_all_jobs_goes_on
-ALONE = test_a_concurrency_of_one_allows_the_change_in_the_only_worker_of_a_process
+ALONE = partial(test_a_concurrency_of_one_allows_the_change_in_the_only_worker_of_a_process, has_conveyor=False)
 MUTANTS = (
     (sessions._get_registry, "sessions is None", "True", "engine", partial(ROWS, kind="in thread")),
     (Attempts._leave, "running.view._close_sessions()", "pass", "engine", partial(ROWS, kind="on loop")),

@@ -41,7 +41,7 @@ _seam = _install_seam()
 
 
 def renew_seam() -> None:
-    """Call this before each run. If Sentry starts after the adapter's import, it replaces `get_model` without calling the seam."""
+    """Call this before each run. A Sentry that starts after the adapter's import replaces the seam of `get_model`."""
     global _seam
     if _CHOOSER.get_model is not _seam:
         _seam = _install_seam()

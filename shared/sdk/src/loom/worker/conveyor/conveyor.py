@@ -81,7 +81,7 @@ class Conveyor:
         self._is_asking = False  # the claim loop waits for a place, in order to give it to the conveyor
         self._host = host
         self._kinds = kinds
-        self._starts = tuple(kind.start for kind in kinds.values())
+        self.starts = tuple(kind.start for kind in kinds.values())
         self._loop = asyncio.get_running_loop()
         self._variables = copy_context()  # neither a run nor an exchange may get those of a job
         most = host.places.most
@@ -106,7 +106,7 @@ class Conveyor:
     def add_starts(self, poll: c.ClaimRunnable) -> c.ClaimRunnable:
         """Return the poll with the jobs that the store may begin."""
         is_open = self.has_new_servers and not self._is_closed and self._loop.time() >= self._rests_until
-        return replace(poll, starts=self._starts) if is_open and self._starts else poll
+        return replace(poll, starts=self.starts) if is_open else poll
 
     async def take_claims(self, poll: c.ClaimRunnable, claims: c.Claims, requested_at: float) -> None:
         """Run the jobs that a poll has begun. Steps may have taken their places while the poll was waiting."""
@@ -252,7 +252,7 @@ class Conveyor:
             namespace=poll.namespace,
             queue=poll.queue,
             workflows=poll.workflows,
-            starts=self._starts,
+            starts=self.starts,
             ends=tuple([end for _, end in ends]),
             room=poll.max,
             grant_secret=poll.grant_secret,
