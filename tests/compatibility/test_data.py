@@ -149,6 +149,7 @@ async def test_data_audits_clean(data: Data) -> None:
             assert (await store.ask(AuditStore())).executions > 20
 
 
+@pytest.mark.exhaustive(every=None if len(SCENES) == len(RECORDS) else 1)  # until a record has the scene
 async def test_the_newest_scene_finishes_after_a_restart(postgres: Postgres, tmp_path: Path) -> None:
     """No other test runs a scene before a release has recorded it."""
     data = Data(tmp_path, postgres, application=await postgres.create_database())
@@ -211,7 +212,7 @@ async def test_lost_debts_are_noticed(data: Data) -> None:
     assert "the debts of owed" in [line.split(": ")[1] for line in unfinished]
 
 
-@pytest.mark.exhaustive(every=5)
+@pytest.mark.exhaustive(every=29)
 @pytest.mark.parametrize("record", LATER[:0:-1], ids=lambda record: record.name)
 async def test_shards_keep_their_namespaces(record: Path, postgres: Postgres, tmp_path: Path) -> None:
     """Each execution finishes on its own shard, and the fence of `main` still refuses a placed namespace."""
@@ -241,7 +242,8 @@ async def test_shards_keep_their_namespaces(record: Path, postgres: Postgres, tm
             await fetch(databases["main"], "UPDATE event_store.heads SET namespace = 'placed'")
 
 
-@pytest.mark.parametrize("record", RECORDS, ids=lambda record: record.name)
+@pytest.mark.exhaustive(every=29)  # a record never changes, so CI only reads the newest
+@pytest.mark.parametrize("record", RECORDS[::-1], ids=lambda record: record.name)
 def test_record_has_its_scenes_and_no_path_of_a_machine(record: Path) -> None:
     """Tracebacks name files, which must be those in the recorder's own folder."""
     for path in record.glob("*.tar.xz"):

@@ -323,6 +323,7 @@ async def database(postgres: Postgres) -> AsyncIterator[EventStoreDatabase]:
         yield database
 
 
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize(
     ("setting", "value"),
     [

@@ -28,6 +28,7 @@ def loom(*words, cwd, without=SERVER + EMBEDDED, **variables):
     return subprocess.run(command, cwd=cwd, env=env, capture_output=True, text=True, timeout=PATIENCE_S)
 
 
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize(
     ("words", "without", "variables", "extra"),
     [

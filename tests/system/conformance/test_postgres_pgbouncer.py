@@ -7,7 +7,7 @@ from tests.conformance.samples import SAMPLE
 STORE = "postgres-pgbouncer"
 
 
-@pytest.mark.exhaustive(every=7)
+@pytest.mark.exhaustive(every=17)
 @pytest.mark.parametrize("case", SAMPLE, ids=lambda case: case.id)
 @pytest.mark.asyncio(loop_scope="module")
 async def test_a_sample_of_the_contract_holds(case: Case, subject: Subject) -> None:

@@ -38,7 +38,7 @@ async def why_http_differs(seed: int, behind: MemoryEventStore, clock: ManualClo
         return await why_differs(seed, clock, client, behind)
 
 
-@pytest.mark.exhaustive(every=7)
+@pytest.mark.exhaustive(every=17)
 @pytest.mark.parametrize("seed", SEEDS)
 async def test_postgres_agrees_with_memory(seed: int, postgres: Postgres) -> None:
     """Its SQL functions repeat the rules of the kernel."""

@@ -10,7 +10,7 @@ ALWAYS = ("tracing/", "rollouts/only-unbegun", "ids/derived")
 SAMPLE = [case for number, case in enumerate(list_cases()) if number % 50 == 0 or case.id.startswith(ALWAYS)]
 
 
-@pytest.mark.exhaustive(every=2)
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("case", SAMPLE, ids=lambda case: case.id)
 @pytest.mark.asyncio(loop_scope="module")
 async def test_a_case_holds_at_the_wrong_shard(case, subject):

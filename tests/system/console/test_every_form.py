@@ -231,7 +231,7 @@ def test_a_form_changes_nothing_after_a_colleague_s_change(name):
     play(check_refusal, name)
 
 
-@pytest.mark.exhaustive(every=7)
+@pytest.mark.exhaustive(every=29)
 @pytest.mark.parametrize("name", STORIES)
 async def test_that_holds_with_two_replicas(postgres, name):
     async with open_replicas(postgres) as site, loom.embedded(site.database.owner, [order]) as site.client:

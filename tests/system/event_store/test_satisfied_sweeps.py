@@ -9,7 +9,7 @@ FEWER_PARKS = tuple(event for event in EVENTS if event not in ("waits for a", "w
 """For the databases: with these, every rule of the flag still matters."""
 
 
-@pytest.mark.exhaustive(every=2)
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("subject", ["sqlite", "postgres"], indirect=True)
 async def test_no_order_of_events_loses_a_wake_up_in_a_database(subject: Subject) -> None:
     """The same events are possible at the same times, and a sweep always finds a parent that can continue."""

@@ -76,6 +76,7 @@ def test_example_passes_its_own_tests(folder):
     assert f"{6 if folder.name == 'fastapi_exports' else 5} passed" in done.stdout, done.stdout + done.stderr
 
 
+@pytest.mark.exhaustive(every=3)
 @pytest.mark.parametrize("has_server", [False, True], ids=["library", "server"])
 async def test_example_runs_on_postgres_without_a_relay(folder, postgres, has_server):
     """The worker or the event store delivers the jobs, and starts the handler."""

@@ -33,6 +33,7 @@ def healthcheck(replica: Replica, *words: str) -> int:
     return loom("healthcheck", replica.role, *words, LOOM_PORT=str(replica.port)).returncode
 
 
+@pytest.mark.exhaustive(every=5)
 @pytest.mark.parametrize("role", ROLES)
 @pytest.mark.usefixtures("cold_starts")
 def test_a_service_with_invalid_settings_lists_all_of_them_and_exits(role: str) -> None:

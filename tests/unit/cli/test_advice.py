@@ -38,13 +38,13 @@ WITHOUT_STORY = {
 
 
 def list_plays(*, is_main):
-    """Return the main plays, or all others. The main ones have each form with `why`, and each screen with one form."""
+    """Return the main plays, or all others. The main ones have each screen of a story, with its first form."""
     return [
         pytest.param(name, form, screen, id=f"{name}-{form}-{screen}")
         for name, story in STORIES.items()
         for form in story.forms
         for screen in story.first_screens
-        if is_main == (form == story.forms[0] or screen == story.first_screens[0])
+        if is_main == (form == story.forms[0])
     ]
 
 
