@@ -10,6 +10,7 @@ import loom
 from loom.errors import IllegalTransition, Invalid
 from loom.kernel import calls as c
 from loom.kernel.model.debts import fold_debts
+from tests.fixtures.sdk.codecs import Compressed
 from tests.fixtures.sdk.counter import (
     DAY,
     DOWN,
@@ -196,24 +197,64 @@ async def test_a_new_payment_is_refunded_after_a_rerun_has_kept_the_unpaid_resul
     assert counter.ledger[-1] == "pay back second"
 
 
+@pytest.mark.parametrize("is_reversed", [True, False])
+@pytest.mark.parametrize("later_reruns", [0, 1])
 @pytest.mark.parametrize(("answer", "refunds"), [("keep", []), ("undone", ["pay back second"])])
-@at_counter("a")
-async def test_a_result_for_a_payment_that_was_refunded_by_hand_needs_an_answer(counter, answer, refunds):
+@at_counter("a", codec=Compressed())
+async def test_a_result_for_a_dismissed_payment_needs_an_answer(counter, answer, refunds, later_reruns, is_reversed):
     async def main(ctx):
         await charge.options(undo=pay_back)("first")
         await ctx.receive("packed")
 
     await counter.run(main)
     await counter.client.terminate("w")
-    await counter.client.dismiss("w", step="charge", reason="refunded", reversed=True)
+    await counter.client.dismiss("w", step="charge", reason="refunded", reversed=is_reversed)
 
-    with pytest.raises(Invalid, match="charge was undone"):
+    with pytest.raises(Invalid, match="say what your result stands for"):
         await counter.client.rerun("w", results={"charge": "second"})
     await rerun_into_outage(counter, results={"charge": "second"}, **{answer: "charge"})
+    for _ in range(later_reruns):
+        await counter.client.terminate("w")
+        await rerun_into_outage(counter)
     await counter.client.cancel("w")
     await asyncio.sleep(HOUR)
 
     assert counter.ledger == ["charge first", *refunds]
+    assert not await counter.client.debts("w")
+
+
+@pytest.mark.parametrize(("answer", "refunds"), [("keep", []), ("undone", ["pay back by hand"])])
+@at_counter("a")
+async def test_a_result_for_a_dismissed_doubt_needs_an_answer(counter, answer, refunds):
+    async def main(ctx):
+        await wire.options(undo=pay_back)("a")
+        await deliver("a")
+
+    await counter.run(main)
+    await counter.client.dismiss("w", reason="refunded")
+
+    with pytest.raises(Invalid, match="say what your result stands for"):
+        await counter.client.rerun("w", results={"wire": "by hand"})
+    await rerun_into_outage(counter, results={"wire": "by hand"}, **{answer: "wire"})
+
+    assert (await counter.client.get("w")).status == "failed"
+    assert counter.ledger == ["wire a", *refunds]
+
+
+@at_counter("a")
+async def test_a_result_needs_no_answer_if_the_dismissed_step_has_no_undo(counter):
+    async def main(ctx):
+        await asyncio.shield(deliver("b", 2 * DAY))
+        await mail()
+
+    await counter.run(main)
+    await counter.client.cancel("w")
+    await asyncio.sleep(HOUR)
+    await counter.client.dismiss("w", reason="seen")
+
+    await counter.rerun(results={"deliver": "by hand"})
+
+    assert counter.ledger == ["mail"]
 
 
 @at_counter("a")

@@ -1,4 +1,4 @@
-"""An operator's result for a step that was undone.
+"""An operator's result for a step that was undone, or whose undo was dismissed.
 
 It may stand for a second payment, which a failure must refund, or only let the run go on without one. The value can't
 tell which: two payments may both return None, and a codec may store one value in two ways. So the operator must say it.
@@ -13,7 +13,7 @@ from loom.errors import Invalid
 from loom.kernel.calls import NewResult, Rerun
 from loom.kernel.model.debts import Book
 from loom.kernel.model.events import EventKind as K
-from loom.kernel.reruns.debts import list_reversed, list_still_undone
+from loom.kernel.reruns.debts import list_maybe_undone
 from loom.kernel.reruns.entries import Entry
 from loom.kernel.reruns.undos import pair_undos
 from loom.kernel.text.commands import quote_for_any_shell
@@ -38,7 +38,7 @@ def read_meanings(
     """Return what the results stand for. Raises Invalid if the call doesn't say that for an undone step."""
     steps = pair_undos(log)
     undone = {steps[entry.command] for entry in log if entry.kind == K.STEP_COMPLETED and entry.command in steps}
-    undone |= list_still_undone(book) | list_reversed(book).keys()
+    undone |= list_maybe_undone(book)
     done_anew = set()
     still_undone = set()
     answers = set()
@@ -57,8 +57,9 @@ def read_meanings(
         if is_new == is_old:
             word = quote_for_any_shell(result.step)
             raise Invalid(
-                f"{result.step} was undone, so say what your result stands for. If you have done the step again by "
-                f"hand, add --undone {word}, and a failure will undo it again. If you haven't, add --keep {word}"
+                f"{result.step} was undone or its undo was dismissed, so say what your result stands for. If you have "
+                f"done the step again by hand, add --undone {word}, and a failure will undo it. If you haven't, add "
+                f"--keep {word}, and nothing will undo it"
             )
         if is_old:
             still_undone.add(step)
