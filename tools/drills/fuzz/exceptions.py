@@ -112,14 +112,29 @@ INEXPRESSIBLE_RULES = (
         r"this version knows no feature",
     ),
     InexpressibleRule(
+        "a feature that is always on, and is turned off",
+        "the name is in the path, and the state is in the body",
+        r"is always on: `loom features`",
+    ),
+    InexpressibleRule(
+        "a total for one group",
+        "the schema describes each member of a limit on its own",
+        r"a total is for the whole queue",
+    ),
+    InexpressibleRule(
+        "a `message_id` on an event that isn't about a message",
+        "all kinds of events share one schema",
+        r"events\[\d+\]\.message_id: is only for",
+    ),
+    InexpressibleRule(
         "a decision whose `types` is a string without JSON in it",
         "JSON Schema doesn't check the content of a string",
         r"/approvals/\S+: an approval and its decision must be JSON",
     ),
     InexpressibleRule(
-        "a decision without a body",
+        "a decision or a bulk action without a body",
         "the routes for clients describe every body as optional",
-        r"the body is empty: send the decision",
+        r"the body is empty: send the decision|/bulk:apply: the body should be a JSON object",
     ),
     InexpressibleRule(
         "a schedule whose times or options can't work",
