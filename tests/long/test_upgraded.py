@@ -26,6 +26,7 @@ async def subject(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempP
         yield opened
 
 
+@pytest.mark.exhaustive(every=23)
 @each_case
 @pytest.mark.asyncio(loop_scope="module")
 async def test_the_contract_holds_on_upgraded_stores(case: Case, subject: Subject) -> None:

@@ -88,7 +88,7 @@ drill-versions: .postgres ## Run Loom with the oldest and newest Python, librari
 
 drill-windows: .postgres .wine ## Install the wheel in a Python for Windows, and run the quick start, jobs and unit tests under Wine; ARGS="--only quick-start" selects scenes
 
-drill-dumps: $(DEV) .postgres ## Upgrade a database of every released schema, and run the conformance tests on it
+drill-dumps: $(DEV) .postgres ## Upgrade a database of every released schema, and run the conformance tests on it, for an hour; ARGS="--variants quick" takes a sample
 	$(call pytest,tests/long/test_upgraded.py)
 
 drill-databases: $(DEV) .pgbouncer ## Run the conformance tests on Postgres 15 and 18 and the oldest SQLite, from conda-forge
