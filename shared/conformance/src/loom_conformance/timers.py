@@ -226,6 +226,7 @@ async def rows_of_unknown_kinds_do_not_block_others(harness: Harness) -> None:
     """I35: rows of unknown kinds are not claimed, and don't use up the limit of a claim."""
     timers, now = harness.timers, await harness.now()
     execution = await harness.start()
+    await _claim_due(harness, execution)  # the store may have older rows, which would come first
     for number in range(5):
         key = _key(execution, wait=f"w{number}", kind="newer")
         await timers.schedule(Schedule(key=key, wake_at=Instant(now - 10_000_000)))
