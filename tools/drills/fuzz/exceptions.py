@@ -77,6 +77,11 @@ INEXPRESSIBLE_RULES = (
         r"/bulk:\w+: (.* is missing: pass|.* is only for|without a filter|.* doesn't work for the|.* takes no payload)",
     ),
     InexpressibleRule(
+        "a filter `parent` that isn't an id",
+        "all filters share the schema of a text",
+        r"/(executions:short|bulk:preview): execution_id: must be",
+    ),
+    InexpressibleRule(
         "a portion that no preview for this namespace has returned",
         "the schema only describes its text",
         r"/bulk:apply: (the request doesn't name the executions|the portion is for the namespace)",
