@@ -77,11 +77,6 @@ INEXPRESSIBLE_RULES = (
         r"/bulk:\w+: (.* is missing: pass|.* is only for|without a filter|.* doesn't work for the|.* takes no payload)",
     ),
     InexpressibleRule(
-        "a filter `parent` that isn't an id",
-        "all filters share the schema of a text",
-        r"/(executions:short|bulk:preview): execution_id: must be",
-    ),
-    InexpressibleRule(
         "a portion that no preview for this namespace has returned",
         "the schema only describes its text",
         r"/bulk:apply: (the request doesn't name the executions|the portion is for the namespace)",
@@ -122,24 +117,14 @@ INEXPRESSIBLE_RULES = (
         r"is always on: `loom features`",
     ),
     InexpressibleRule(
-        "a total for one group",
-        "the schema describes each member of a limit on its own",
-        r"a total is for the whole queue",
-    ),
-    InexpressibleRule(
-        "a `message_id` on an event that isn't about a message",
-        "all kinds of events share one schema",
-        r"events\[\d+\]\.message_id: is only for",
-    ),
-    InexpressibleRule(
         "a decision whose `types` is a string without JSON in it",
         "JSON Schema doesn't check the content of a string",
         r"/approvals/\S+: an approval and its decision must be JSON",
     ),
     InexpressibleRule(
-        "a decision or a bulk action without a body",
+        "a decision without a body",
         "the routes for clients describe every body as optional",
-        r"the body is empty: send the decision|/bulk:apply: the body should be a JSON object",
+        r"the body is empty: send the decision",
     ),
     InexpressibleRule(
         "a schedule whose times or options can't work",
