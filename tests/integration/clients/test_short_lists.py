@@ -31,6 +31,14 @@ async def test_the_filters_narrow_the_list(query, ids):
     assert [item["id"] for item in listed.json()["items"]] == ids
 
 
+async def test_a_parent_that_is_no_id_is_refused_under_its_own_name():
+    async with serve_store(StoreHarness().store) as server, httpx.AsyncClient(trust_env=False) as http:
+        refused = await http.get(f"{server.url}/v1/namespaces/shop/executions:short", params={"parent": "order/17"})
+
+    assert refused.status_code == 400
+    assert refused.json()["detail"].startswith("parent: must be")
+
+
 def test_each_filter_is_a_parameter():
     """The others are the version, the cursor and the limit."""
     assert len(LIST.parameters) == len(FILTERS) + 3

@@ -137,6 +137,38 @@ def test_the_schema_of_a_schedule_knows_the_shortest_time_to_start(document, nam
     assert refused == [999]
 
 
+def is_valid(document, name, value):
+    """Return whether the schema with this name allows the value."""
+    schema = {"$ref": f"#/components/schemas/{name}", "components": document["components"]}
+    return Draft202012Validator(schema).is_valid(value)
+
+
+@pytest.mark.parametrize(("name", "rest"), [("SetLimit", {"queue": "mail"}), ("DeclaredLimit", {"workflow": "send"})])
+def test_the_schema_of_a_limit_allows_a_total_only_for_the_whole_queue(document, name, rest):
+    """The store refuses the total of one group."""
+    assert is_valid(document, name, {**rest, "group": "*", "total": 5})
+    assert is_valid(document, name, {**rest, "group": "acme", "running": 5})
+    assert not is_valid(document, name, {**rest, "group": "acme", "total": 5})
+
+
+@pytest.mark.parametrize(("kind", "own"), [("MESSAGE_CONSUMED", "message_id"), ("CHILD_OUTCOME", "child_key")])
+def test_the_schema_of_an_early_input_needs_the_name_of_its_own_kind(document, kind, own):
+    """The store looks its copy up by that name, and refuses the other."""
+    early = {"kind": kind, "seen_at": 1, "payload": {}}
+
+    assert is_valid(document, "NewEvent", {**early, own: "a"})
+    assert not is_valid(document, "NewEvent", {**early, "message_id": "a", "child_key": "a"})
+
+
+def test_the_routes_for_clients_say_which_bodies_they_need(document):
+    """The others read an empty body as null."""
+    operations = list_operations(document)[: len(OPERATIONS)]
+
+    needing = {each["operationId"] for each in operations if each.get("requestBody", {}).get("required")}
+
+    assert needing == {"apply_bulk_action", "decide_approval", "put_schedule"}
+
+
 def test_every_member_has_a_description(document):
     """Write it as a docstring below the field."""
     members = [*list_members(document)]

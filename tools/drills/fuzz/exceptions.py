@@ -122,11 +122,6 @@ INEXPRESSIBLE_RULES = (
         r"/approvals/\S+: an approval and its decision must be JSON",
     ),
     InexpressibleRule(
-        "a decision without a body",
-        "the routes for clients describe every body as optional",
-        r"the body is empty: send the decision",
-    ),
-    InexpressibleRule(
         "a schedule whose times or options can't work",
         "a pattern can't tell whether a cron expression, a zone or a period has any times",
         r"/schedules\S*: (schedule: |\S+: must be |a schedule needs|an interval|the cron expression"

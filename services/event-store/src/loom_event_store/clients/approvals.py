@@ -59,5 +59,6 @@ DECIDE = Operation(
     description="Answer a `ctx.approval`, even while no worker runs. A second decision gets `already-decided` (409).",
     parameters=(KEY, NAME, RETRY_KEY),
     body={"description": "The decision: a JSON value that fits the approval's schema, by default true or false."},
+    needs_body=True,
     responses={200: ("The decision is recorded", refer_to("DecisionRecorded"))},
 )

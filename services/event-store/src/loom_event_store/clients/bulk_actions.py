@@ -233,5 +233,6 @@ APPLY = Operation(
         },
         "additionalProperties": False,
     },
+    needs_body=True,
     responses={200: ("The outcome", refer_to("BulkReport"))},
 )

@@ -45,6 +45,8 @@ def _make_parameter(each: Filter) -> Parameter[Any]:
         parameter = choice(name, f"{description} If you repeat it, they must have one of them.", *each.choices)
     elif each.kind == "texts":
         parameter = text(name, f"{description} If you repeat it, they must have all.", _TEXT)
+    elif each.name == "parent":
+        parameter = text(name, description, text_form(c.ReadHead, "execution_id"))
     else:
         parameter = text(name, description, _TEXT)
     return replace(parameter, is_repeatable=each.kind == "texts")

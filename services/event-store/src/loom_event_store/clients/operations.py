@@ -33,7 +33,8 @@ class Operation:
 
     - `template` is below the namespace. `parameters` has all but `namespace` and `execution_id`.
     - `act` returns a Response, or a document that is sent with the status 200. Its name is the operation's id.
-    - `body` is the schema of the body, if there is one. `responses` has a description and a schema for each status.
+    - `body` is the schema of the body, if there is one. It may be empty, unless `needs_body`.
+    - `responses` has a description and a schema for each status.
     """
 
     method: str
@@ -44,6 +45,7 @@ class Operation:
     description: str
     parameters: Sequence[Parameter[Any]] = ()
     body: Schema | None = None
+    needs_body: bool = False
     responses: Mapping[int, tuple[str, Schema | None]]
     media_type: str = "application/json"  # of these responses
 
@@ -86,6 +88,8 @@ class Operation:
         }
         if self.body is not None:
             described["requestBody"] = describe_content(self.body["description"], self.body)
+            if self.needs_body:
+                described["requestBody"]["required"] = True
         return described
 
 

@@ -136,5 +136,6 @@ PUT = Operation(
         "required": ["workflow"],
         "properties": _MEMBERS,
     },
+    needs_body=True,
     responses={200: ("The schedule is set.", {"type": "object", "properties": _RESPONSE})},
 )

@@ -7,12 +7,12 @@ from dataclasses import fields
 from typing import Any, get_args
 
 from loom.kernel import calls as c
-from loom.kernel.model.events import INPUT_KINDS, EventKind, NewEvent
+from loom.kernel.model.events import EventKind, NewEvent
 from loom.kernel.model.parks import Group, OperatorWait, Timer, Wait
 from loom.kernel.model.records import NewMeta
 from loom.kernel.model.store_limits import TOGETHER_MAX, Limits
 from loom.kernel.reruns.undo_runs import OF_RERUNS
-from loom.kernel.store.flow_control import NUMBERS
+from loom.kernel.store.flow_control import EVERY_GROUP, NUMBERS
 from loom.retention.erasures import Erase
 
 Rule = dict[str, Any]
@@ -85,15 +85,17 @@ def _renewal_rule(limits: Limits) -> Rule:
 
 def _event_rule(limits: Limits) -> Rule:
     """Forbid a payload beside `message_id` or `child_key`, because the store copies it. An early input has its own."""
-    message = {"kind": {"const": EventKind.MESSAGE_CONSUMED.value}, "payload": NULL, "child_key": NULL}
-    child = {"kind": {"const": EventKind.CHILD_OUTCOME.value}, "payload": NULL, "message_id": NULL}
-    early = {"kind": {"enum": sorted(kind.value for kind in INPUT_KINDS)}, "seen_at": {"type": "integer"}}
+    text: Rule = {"type": "string"}
+    message = {"kind": {"const": EventKind.MESSAGE_CONSUMED.value}, "message_id": text, "child_key": NULL}
+    child = {"kind": {"const": EventKind.CHILD_OUTCOME.value}, "child_key": text, "message_id": NULL}
+    early = {"seen_at": {"type": "integer"}}
     return {
         "anyOf": [
-            {"required": ["message_id"], "properties": {**message, "message_id": {"type": "string"}}},
-            {"required": ["child_key"], "properties": {**child, "child_key": {"type": "string"}}},
+            {"required": ["message_id"], "properties": {**message, "payload": NULL}},
+            {"required": ["child_key"], "properties": {**child, "payload": NULL}},
             {"properties": {"message_id": NULL, "child_key": NULL, "wait": NULL}},
-            {"required": ["seen_at", "payload"], "properties": early},
+            {"required": ["message_id", "seen_at", "payload"], "properties": {**message, **early}},
+            {"required": ["child_key", "seen_at", "payload"], "properties": {**child, **early}},
         ]
     }
 
@@ -119,6 +121,17 @@ def _rerun_rule(limits: Limits) -> Rule:
     return {"anyOf": [{"properties": rerun}, {"required": ["undo"], "properties": undo}]}
 
 
+def _total_rule(limits: Limits) -> Rule:
+    """Allow a total only for the whole queue."""
+    return {"anyOf": [{"properties": {"total": NULL}}, {"properties": {"group": {"const": EVERY_GROUP}}}]}
+
+
+def _limit_rule(limits: Limits) -> Rule:
+    """Require at least one number."""
+    some_number = {"anyOf": [_require(**{name: "integer"}) for name in NUMBERS]}
+    return {**some_number, "allOf": [_total_rule(limits)]}
+
+
 def _schedule_rule(limits: Limits) -> Rule:
     return {"properties": {"start_within_ms": {"minimum": c.START_WITHIN_MIN_MS}}}
 
@@ -140,7 +153,8 @@ _RULES: Mapping[type, Callable[[Limits], Rule]] = {
     c.AppendItem: _append_rule,
     c.AppendBatch: _batch_rule,
     c.DescribeWorkflows: lambda limits: {"properties": {"items": {"maxItems": c.DESCRIPTIONS_MAX}}},
-    c.SetLimit: lambda limits: {"anyOf": [_require(**{name: "integer"}) for name in NUMBERS]},
+    c.SetLimit: _limit_rule,
+    c.DeclaredLimit: _total_rule,
     c.DeclareSchedules: lambda limits: {"properties": {"items": {"maxItems": c.DECLARATIONS_MAX}}},
     c.SetSchedule: _schedule_rule,
     c.DeclaredSchedule: _schedule_rule,
