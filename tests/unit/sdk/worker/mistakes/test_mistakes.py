@@ -370,8 +370,10 @@ def collect(ctx, world):
 
 def get_signal(ctx, world):
     before = signal.signal(signal.SIGTERM, lambda *_: world.insert())
-    signal.raise_signal(signal.SIGTERM)
-    signal.signal(signal.SIGTERM, before)
+    try:
+        signal.raise_signal(signal.SIGTERM)
+    finally:
+        signal.signal(signal.SIGTERM, before)
 
 
 RIGHT = {

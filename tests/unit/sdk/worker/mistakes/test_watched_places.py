@@ -236,7 +236,7 @@ def test_a_busy_call_stays_watched_if_no_tool_is_free_for_a_tripwire():
     with patch.object(monitoring, "_begin_tripwires", lambda: None):
         assert all(now() for _ in range(2 * monitoring.REPORTS_MAX))
 
-        assert "the clock" in run(now)
+    assert "the clock" in run(now)
 
 
 def test_a_library_that_the_application_uses_heavily_still_counts_in_a_workflow():
