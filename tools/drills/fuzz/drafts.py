@@ -12,6 +12,7 @@ from urllib.parse import parse_qs, quote, urlsplit
 from schemathesis import Case
 
 from loom.kernel.reruns.undo_runs import OF_RERUNS
+from loom.kernel.store.flow_control import EVERY_GROUP
 from loom.retention.paths import ERASE
 from loom.wire.batches import BATCH_PATH
 from loom.wire.codec import body_of, headers_of, url_of
@@ -81,6 +82,8 @@ def blend(case: Case[Any], right: Draft, share: float, rng: Random) -> None:
         case.body = mix(case.body, right.body)
         if case.path == ERASE.template and case.body.get("execution_id") is not None:
             del case.body["subject"]  # the schema forbids both
+        if case.path.endswith("/limits") and case.body.get("total") is not None:
+            case.body["group"] = EVERY_GROUP  # the schema allows no other with a total
         if case.path.endswith("/rerun"):
             forbidden = OF_RERUNS if case.body.get("undo") else ("force", "steps")
             case.body = {name: value for name, value in case.body.items() if name not in forbidden}

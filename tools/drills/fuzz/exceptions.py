@@ -77,6 +77,11 @@ INEXPRESSIBLE_RULES = (
         r"/bulk:\w+: (.* is missing: pass|.* is only for|without a filter|.* doesn't work for the|.* takes no payload)",
     ),
     InexpressibleRule(
+        "a bulk resume of retries that names several steps, or one to keep",
+        "OpenAPI can't relate the parameters of a query",
+        r"/bulk:preview: only one step's retries can run now",
+    ),
+    InexpressibleRule(
         "a portion that no preview for this namespace has returned",
         "the schema only describes its text",
         r"/bulk:apply: (the request doesn't name the executions|the portion is for the namespace)",
