@@ -47,7 +47,7 @@ podFailurePolicy:
     - action: Ignore
       onPodConditions: [{type: DisruptionTarget, status: "True"}]
     - action: FailJob  # these exit codes of `loom` mean that another try fails as well
-      onExitCodes: {containerName: {{ .role }}, operator: In, values: [1, 2, 10, 11]}
+      onExitCodes: {containerName: {{ .role }}, operator: In, values: [1, 2, 9, 10, 11]}
 template:
   metadata:
     labels:

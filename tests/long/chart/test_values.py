@@ -58,6 +58,7 @@ OTHERS = {
 # Options without which no scenario uses a value.
 NEEDED = {"kafka.tokenFile": ("--set-json", 'kafka.mechanism="OAUTHBEARER",kafka.tokenFile="/token"')}
 NEEDED["kafka.tokenExtensions"] = NEEDED["kafka.tokenFile"]
+NEEDED["ingress.withoutSecret"] = ("--set", "ingress.tlsSecret=")
 
 
 def leaves(values: Sequence[Value]) -> Iterator[Value]:
@@ -93,7 +94,7 @@ def has_effect(chart: Path, value: Value) -> bool:
     changed = (*needed, "--set-json", f"{value.name}={json.dumps(other_than(value))}")
     return any(
         without_new_keys(render_or_refuse(chart, values, *changed))
-        != without_new_keys(template(chart, values, *needed))
+        != without_new_keys(render_or_refuse(chart, values, *needed))
         for of, values in SCENARIOS
         if of == chart
     )
