@@ -643,20 +643,25 @@ async def _resume_queue(harness: Harness) -> c.ResumeQueue:
     return c.ResumeQueue(namespace=harness.namespace, queue=harness.queue)
 
 
+def _name_limited_queue(harness: Harness) -> str:
+    """Return a queue for limits. In the harness's own, a random total would refuse the claims of later drafts."""
+    return f"{harness.queue}-limited"
+
+
 @makes(c.SetLimit)
 async def _set_limit(harness: Harness) -> c.SetLimit:
-    return c.SetLimit(namespace=harness.namespace, queue=harness.queue, group="acme", running=5)
+    return c.SetLimit(namespace=harness.namespace, queue=_name_limited_queue(harness), group="acme", running=5)
 
 
 @makes(c.UnsetLimit)
 async def _unset_limit(harness: Harness) -> c.UnsetLimit:
-    return c.UnsetLimit(namespace=harness.namespace, queue=harness.queue, group="acme")
+    return c.UnsetLimit(namespace=harness.namespace, queue=_name_limited_queue(harness), group="acme")
 
 
 @makes(c.ListLimits)
 async def _list_limits(harness: Harness) -> c.ListLimits:
     await harness.store.ask(await _set_limit(harness))
-    return c.ListLimits(namespace=harness.namespace, queue=harness.queue)
+    return c.ListLimits(namespace=harness.namespace, queue=_name_limited_queue(harness))
 
 
 @makes(c.ReadLoad)
@@ -669,7 +674,8 @@ async def _read_load(harness: Harness) -> c.ReadLoad:
 @makes(c.DeclareLimits)
 async def _declare_limits(harness: Harness) -> c.DeclareLimits:
     limit = c.DeclaredLimit(workflow="export", group="*", running=2)
-    return c.DeclareLimits(namespace=harness.namespace, queue=harness.queue, workflows=("export",), limits=(limit,))
+    queue = _name_limited_queue(harness)
+    return c.DeclareLimits(namespace=harness.namespace, queue=queue, workflows=("export",), limits=(limit,))
 
 
 @makes(c.ListQueues)
