@@ -32,6 +32,7 @@ async def test_the_filters_narrow_the_list(query, ids):
 
 
 async def test_a_parent_that_is_no_id_is_refused_under_its_own_name():
+    """The store would name its own member, `execution_id`, which the caller has never sent."""
     async with serve_store(StoreHarness().store) as server, httpx.AsyncClient(trust_env=False) as http:
         refused = await http.get(f"{server.url}/v1/namespaces/shop/executions:short", params={"parent": "order/17"})
 
