@@ -78,7 +78,7 @@ class Operation:
         """Return the operation as OpenAPI has it."""
         problems = {status: problem for status, problem in responses_of({}).items() if status != "200"}
         own = {str(status): describe_content(*response, self.media_type) for status, response in self.responses.items()}
-        described = {
+        described: dict[str, Any] = {
             "tags": [TAG],
             "operationId": self.act.__name__,
             "summary": self.summary,
