@@ -38,11 +38,11 @@ def run_round(monkeypatch, tmp_path):
     monkeypatch.setattr(rounds, "IN_FLIGHT", 2)
     (tmp_path / "celery").mkdir()
 
-    def run(shape, worker=()):
+    def run(shape, worker=(), results=None):
         system = System(
             servers={}, client=(sys.executable, "-c", RUNS_JOBS_ITSELF), worker=worker, shapes=[shape], workers_max=1
         )
-        results = JobResults(facts={})
+        results = results or JobResults(facts={})
         rounds.run_round({"celery": [system]}, 0.05, tmp_path, results)
         return results.throughput_of("celery", 1, shape).rate
 
@@ -65,6 +65,18 @@ def test_jobs_in_processes_do_not_count_as_jobs_in_threads(run_round):
     assert run_round("process", worker) > 0
     with pytest.raises(rounds.WrongProcess, match="no job in its own threads"):
         run_round("job", worker)
+
+
+@pytest.mark.exhaustive
+def test_a_later_round_has_the_latency_of_a_system_that_is_best_with_two_workers(run_round):
+    """Otherwise the first round alone would decide its latency."""
+    results = JobResults(facts={})
+    results.throughput_of("celery", 1, "job").add(100, {})
+    results.throughput_of("celery", 2, "job").add(200, {})
+
+    run_round("job", results=results)
+
+    assert results.latency_of("celery", LATENCY).took_ms
 
 
 def test_each_shape_is_divided_by_its_own_queue():

@@ -29,6 +29,8 @@ def run_round(systems: Mapping[str, Sequence[System]], seconds: float, folder: P
                     _add_drain(name, system, workers, folder / name, results)
                 else:
                     _add_turn(name, system, workers, seconds, folder / name, results)
+            if "job" in system.shapes:
+                _add_latency(name, system, seconds, folder / name, results)
 
 
 def _choose_workers(name: str, system: System, results: JobResults) -> list[int]:
@@ -61,10 +63,15 @@ def _add_turn(name: str, system: System, workers: int, seconds: float, folder: P
         turn.warm_up(system.shapes, IN_FLIGHT)
         found = _measure(turn, shape, seconds)
         results.throughput_of(name, workers, shape).add(found.rate, found.cpu_ms)
-        if shape == "job" and workers == 1:
-            marks = turn.measure("job", seconds=seconds, in_flight=1, pause_ms=GAP_MS).marks
-            for span, end in {LATENCY: "ran", CALL: "returned"}.items():
-                results.latency_of(name, span).took_ms.extend(1000 * (at[end] - at["start"]) for at in marks.values())
+
+
+def _add_latency(name: str, system: System, seconds: float, folder: Path, results: JobResults) -> None:
+    """Measure one job at a time. This needs a turn of its own, because the rate may be best with two workers."""
+    with run_turn(system, 1, folder) as turn:
+        turn.warm_up(system.shapes, IN_FLIGHT)
+        marks = turn.measure("job", seconds=seconds, in_flight=1, pause_ms=GAP_MS).marks
+    for span, end in {LATENCY: "ran", CALL: "returned"}.items():
+        results.latency_of(name, span).took_ms.extend(1000 * (at[end] - at["start"]) for at in marks.values())
 
 
 def _measure(turn: Turn, shape: str, seconds: float) -> Measured:
