@@ -12,7 +12,6 @@ import pytest
 import loom
 from loom.kernel.model.replay_rules import REPLAY
 from loom.testing import Loom, run_virtually
-from loom.worker.commands import captures
 from loom.worker.commands.captures import Captures
 from loom.worker.mistakes import findings
 from loom.worker.replay.instance import WorkflowInstance
@@ -289,6 +288,10 @@ def test_a_right_program_with_shared_or_changed_values_completes(function):
     assert play(function, key="k2") == ("completed", SHOPS)
 
 
+def test_a_step_of_the_last_release_assigns_a_variable_of_its_workflow():
+    assert play(gets_results_by_nonlocal, rules=13) == ("completed", SHOPS)
+
+
 def settle_rows(*rows, waits_before_the_call=False, by_argument=False):
     async def settle_all(ctx):
         calls = []
@@ -366,7 +369,7 @@ def test_without_strict_a_changed_bool_warns_with_both_fixes(caplog, monkeypatch
     monkeypatch.setattr(findings, "_warned", {})
 
     assert play(changes_before_a_retry, flaky=[True], strict=False) == ("completed", [True])
-    assert "use a threading.Event instead, and otherwise give the step's function the parameter" in caplog.text
+    assert "use a threading.Event instead, and otherwise give the function that reads it the parameter" in caplog.text
 
 
 def make_stream(way):
@@ -498,7 +501,6 @@ MUTANTS = (
     (Captures, "take", "if last is not None:", "if False:", partial(KEEPS, moves_on_during_a_retry)),
     (Captures, "take", "if call.cells:", "if False:", partial(KEEPS, moves_on_during_an_attempt)),
     (Captures, "take", "last.digests.get(name)", "_digest(value)", partial(RIGHT, counts_in_a_dict)),
-    (captures, "_locate_cells", "name not in assigned", "True", partial(RIGHT, gets_results_by_nonlocal)),
 )
 
 

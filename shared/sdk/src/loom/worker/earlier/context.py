@@ -7,7 +7,7 @@ import copy
 from collections.abc import Mapping, Sequence
 from contextlib import AbstractAsyncContextManager
 from dataclasses import replace
-from types import CellType, CodeType
+from types import CellType, CodeType, FunctionType
 from typing import Any
 
 from typing_extensions import override
@@ -114,7 +114,14 @@ class EarlierState(WorkflowState):
 
 
 class FlagSharingCaptures(Captures):
-    """Lets a step see a later value of a `bool`, unless that is the variable of a `for` loop."""
+    """Lets a step see a later value of a `bool`, unless that is the variable of a `for` loop.
+
+    The functions that it calls see the later values of all their variables.
+    """
+
+    @override
+    def _list_functions(self, function: object) -> list[FunctionType]:
+        return [function] if isinstance(function, FunctionType) else []
 
     @override
     def _choose_copies(self, cells: Mapping[str, CellType], code: CodeType) -> set[str]:
