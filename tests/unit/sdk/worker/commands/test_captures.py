@@ -369,7 +369,7 @@ def test_without_strict_a_changed_bool_warns_with_both_fixes(caplog, monkeypatch
     monkeypatch.setattr(findings, "_warned", {})
 
     assert play(changes_before_a_retry, flaky=[True], strict=False) == ("completed", [True])
-    assert "use a threading.Event instead, and otherwise give the function that reads it the parameter" in caplog.text
+    assert "use a threading.Event instead, and otherwise give the step's function the parameter" in caplog.text
 
 
 def make_stream(way):

@@ -1,12 +1,14 @@
-"""Local functions that the function of a `ctx.step` calls. They keep the values of the call, as that function does."""
+"""Local functions that the function of a `ctx.step` calls. None of them gets the item of another call."""
 # ruff: noqa: D103, B023 - workflows are named by what they do, and loop variables in functions are the subject
 
 import asyncio
-from functools import partial, update_wrapper, wraps
+from functools import cache, partial, wraps
 from itertools import product
 
 import pytest
 
+import loom
+from loom.testing import Loom, run_virtually
 from loom.worker.mistakes import findings
 from tests.unit.sdk.worker.commands.test_captures import SHOPS, WORLD, after, pay, play
 
@@ -39,13 +41,14 @@ ROUTES = {
     "keyword of a partial": lambda function: partial(call, function=function),
     "decorator": decorate,
     "recursion": recurse,
+    "cache": lambda function: partial(call, cache(function)),
 }
 
 
-def pay_through(*routes, waits):
+def pay_through(*routes, waits, binds=False, shops=SHOPS):
     async def payout(ctx):
         calls = []
-        for name in SHOPS:
+        for name in shops:
             shop = name
 
             def pay_shop():
@@ -54,7 +57,10 @@ def pay_through(*routes, waits):
             def pay_later():
                 return after(5, pay_shop)
 
-            function = pay_later
+            def pay_bound(shop=shop):
+                return after(5, lambda: pay(shop))
+
+            function = pay_bound if binds else pay_later
             for route in routes:
                 function = ROUTES[route](function)
             calls.append(ctx.step("pay", function))
@@ -65,14 +71,130 @@ def pay_through(*routes, waits):
     return payout
 
 
-@pytest.mark.parametrize("waits", [False, True])
+@pytest.mark.parametrize(("waits", "paid"), [(False, []), (True, ["berlin"])])
 @pytest.mark.parametrize("routes", [(), *product(ROUTES, repeat=2)], ids=", ".join)
-def test_each_shop_is_paid_once_however_the_step_reaches_the_function(routes, waits):
-    assert play(pay_through(*routes, waits=waits), flaky=["berlin"]) == ("completed", SHOPS)
+def test_a_loop_blocks_before_a_wrong_payment_however_the_step_reaches_the_function(routes, waits, paid):
+    assert play(pay_through(*routes, waits=waits)) == ("blocked", paid)
 
 
-def test_an_execution_of_the_last_release_still_shares_those_variables():
+@pytest.mark.parametrize("waits", [False, True])
+@pytest.mark.parametrize("route", ROUTES)
+def test_a_function_that_binds_its_item_pays_each_shop(route, waits):
+    assert play(pay_through(route, waits=waits, binds=True)) == ("completed", SHOPS)
+
+
+def test_the_advised_fix_lets_the_blocked_execution_pay_each_shop_once():
+    vars(WORLD).update(paid=[], flaky=set())
+    wrong, right = (loom.workflow(pay_through(waits=True, binds=binds)) for binds in (False, True))
+
+    async def run():
+        async with Loom() as env:
+            worker = env.work(wrong)
+            await env.client.start(wrong.options(id="x"))
+            await env.until("x", "blocked")
+            await env.stop(worker)
+            env.work(right)
+            await env.client.resume("x")
+            await env.until("x", "completed")
+
+    run_virtually(run)
+
+    assert WORLD.paid == SHOPS
+
+
+def test_a_loop_blocks_even_if_its_last_item_equals_its_first():
+    assert play(pay_through(waits=False, shops=["oslo", "rome", "oslo"])) == ("blocked", [])
+
+
+def test_without_strict_the_loop_only_gets_a_warning_and_keeps_its_variable(caplog, monkeypatch):
+    monkeypatch.setattr(findings, "_warned", {})
+
+    assert play(pay_through(waits=True), strict=False) == ("completed", ["rome"] * 4)
+    assert "the workflow has changed `shop` while step 'pay' is open, so the function 'pay_shop'" in caplog.text
+
+
+def test_an_execution_of_the_last_release_does_not_block():
     assert play(pay_through(waits=True), rules=13) == ("completed", ["rome"] * 4)
+
+
+async def moves_on_before_the_step_begins(ctx):
+    def pay_shop():
+        return pay(shop)
+
+    for shop in SHOPS:  # noqa: B007 - `pay_shop` reads it
+        await ctx.step("look", asyncio.sleep, 60)
+        ctx.step("pay", lambda: after(0, pay_shop))
+
+
+async def passes_a_recursive_function(ctx):
+    async def descend(depth=1):
+        await (descend(depth - 1) if depth else pay(shop))
+
+    calls = []
+    for shop in SHOPS:  # noqa: B007 - `descend` reads it
+        calls.append(ctx.step("pay", descend))
+    await asyncio.gather(*calls)
+
+
+async def binds_the_item_one_level_down(ctx):
+    calls = []
+    for shop in SHOPS:
+
+        def pay_shop(shop=shop):
+            return pay(shop)
+
+        def pay_later():
+            return after(5, pay_shop)
+
+        calls.append(ctx.step("pay", lambda: after(1, pay_later)))
+    await asyncio.gather(*calls)
+
+
+@pytest.mark.parametrize(
+    "function", [moves_on_before_the_step_begins, passes_a_recursive_function, binds_the_item_one_level_down]
+)
+def test_other_wrong_loops_block_as_well(function):
+    assert play(function) == ("blocked", [])
+
+
+async def awaits_each_step(ctx):
+    def pay_shop():
+        return pay(shop)
+
+    for shop in SHOPS:  # noqa: B007 - `pay_shop` reads it
+        await ctx.step("pay", lambda: after(1, pay_shop))
+
+
+async def cancels_each_first_step(ctx):
+    def pay_shop():
+        return pay(shop)
+
+    late = None
+    for shop in SHOPS:  # noqa: B007 - `pay_shop` reads it
+        await ctx.step("pay", lambda: after(1, pay_shop))
+        late = ctx.step("late", lambda: after(60, pay_shop))
+        await ctx.sleep(1)
+        late.cancel()
+
+
+async def makes_the_same_values_in_each_pass(ctx):
+    calls = []
+    for shop in SHOPS:
+        prefix = "-".join(["a", "b"])
+
+        def strip(text):
+            return text.removeprefix(prefix)
+
+        def pay_text(text):
+            return pay(strip(text))
+
+        calls.append(ctx.step("pay", lambda: after(5, partial(pay_text, prefix + shop))))
+    await asyncio.gather(*calls)
+
+
+@pytest.mark.parametrize("function", [awaits_each_step, cancels_each_first_step, makes_the_same_values_in_each_pass])
+def test_a_right_loop_completes(function):
+    assert play(function) == ("completed", SHOPS)
 
 
 async def refreshes_through_a_function(ctx):
@@ -112,30 +234,30 @@ async def does_both_through_functions(ctx):
     await ctx.step("pay", lambda: refresh() or pay(read()))
 
 
-async def swaps_a_function(ctx):
-    first, second = "old", "new"
+async def refreshes_through_a_callback(ctx):
+    token = "old"
 
-    def read():
-        return first
-
-    def swap():
-        nonlocal read
-
-        def read():
-            return second
-
-    await ctx.step("pay", lambda: swap() or pay(read()))
-
-
-async def sets_attributes(ctx):
-    token = "new"
+    def refresh():
+        nonlocal token
+        token = "new"
 
     def read():
         return token
 
-    bound = update_wrapper(partial(read), read)
-    await ctx.step("note", lambda: vars(read).update(name=bound.__name__))
-    await ctx.step("pay", lambda: pay(read() if read.name == read.__name__ else None))
+    callbacks = [refresh]
+    await ctx.step("pay", lambda: callbacks[0]() or pay(read()))
+
+
+async def refreshes_in_the_workflow(ctx):
+    token = "old"
+
+    def pay_token():
+        return pay(token)
+
+    step = ctx.step("pay", lambda: after(5, pay_token))
+    await ctx.sleep(1)
+    token = "new"
+    await step
 
 
 @pytest.mark.parametrize(
@@ -144,22 +266,41 @@ async def sets_attributes(ctx):
         refreshes_through_a_function,
         reads_through_a_function,
         does_both_through_functions,
-        swaps_a_function,
-        sets_attributes,
+        refreshes_through_a_callback,
+        refreshes_in_the_workflow,
     ],
 )
-def test_a_step_sees_what_it_has_assigned_itself(function):
+def test_a_step_sees_a_refreshed_token(function):
     assert play(function) == ("completed", ["new"])
 
 
-def test_a_variable_from_outside_the_workflow_stays_shared():
-    """A test ends the outage of its fake between two attempts."""
+def test_a_counter_that_the_steps_assign_may_change():
+    async def payout(ctx):
+        count = 0
+
+        async def pay_next():
+            nonlocal count
+            count += 1
+            await pay(SHOPS[count - 1])
+            await asyncio.sleep(60)
+
+        calls = []
+        for _ in SHOPS:
+            calls.append(ctx.step("pay", lambda: after(0, pay_next)))
+            await ctx.sleep(1)
+        await asyncio.gather(*calls)
+
+    assert play(payout) == ("completed", SHOPS)
+
+
+def test_a_variable_from_outside_the_workflow_may_change():
+    """A test ends the outage of its fake while a step waits for its retry."""
     is_down = True
 
     async def charge():
         if is_down:
             WORLD.recover()
-            raise OSError
+            raise loom.errors.RetryAfter(10)
         await pay("ada")
 
     def recover():
@@ -167,72 +308,13 @@ def test_a_variable_from_outside_the_workflow_stays_shared():
         is_down = False
 
     async def payout(ctx):
-        await ctx.step("charge", lambda: after(1, charge))
+        first = ctx.step("charge", lambda: after(0, charge))
+        await ctx.sleep(1)
+        await asyncio.gather(first, ctx.step("charge", lambda: after(0, charge)))
 
     WORLD.recover = recover
 
-    assert play(payout) == ("completed", ["ada"])
-
-
-def stream(*, binds):
-    async def payout(ctx):
-        stop = False
-
-        def note():
-            return pay(stop)
-
-        def note_bound(stop=stop):
-            return pay(stop)
-
-        chosen = note_bound if binds else note
-        step = ctx.step("stream", lambda: after(500, chosen))
-        await ctx.sleep(1)
-        stop = True
-        await step
-
-    return payout
-
-
-def test_a_stop_flag_that_an_inner_function_reads_blocks_until_that_function_binds_it():
-    assert play(stream(binds=False)) == ("blocked", [])
-    assert play(stream(binds=True)) == ("completed", [False])
-
-
-def test_the_warning_about_a_stop_flag_points_at_the_function_that_reads_it(caplog, monkeypatch):
-    monkeypatch.setattr(findings, "_warned", {})
-
-    play(stream(binds=False), strict=False)
-
-    assert "the workflow has changed `stop` while step 'stream' is open" in caplog.text
-    assert "note" in caplog.text
-
-
-async def settles_in_a_for_loop(ctx):
-    def settle():
-        return pay(is_approved)
-
-    calls = []
-    for is_approved in (False, True):  # noqa: B007 - `settle` reads it
-        await ctx.sleep(1)
-        calls.append(ctx.step("settle", lambda: after(5, settle)))
-    await asyncio.gather(*calls)
-
-
-async def settles_after_an_assignment(ctx):
-    def settle():
-        return pay(is_approved)
-
-    calls = []
-    for row in (False, True):
-        is_approved = row
-        calls.append(ctx.step("settle", lambda: after(5, settle)))
-        await ctx.sleep(1)
-    await asyncio.gather(*calls)
-
-
-@pytest.mark.parametrize("function", [settles_in_a_for_loop, settles_after_an_assignment])
-def test_the_bool_of_an_item_may_change(function):
-    assert play(function) == ("completed", [False, True])
+    assert play(payout) == ("completed", ["ada", "ada"])
 
 
 def test_a_lazy_object_is_not_loaded():

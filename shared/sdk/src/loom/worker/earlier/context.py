@@ -116,12 +116,12 @@ class EarlierState(WorkflowState):
 class FlagSharingCaptures(Captures):
     """Lets a step see a later value of a `bool`, unless that is the variable of a `for` loop.
 
-    The functions that it calls see the later values of all their variables.
+    The further functions that it calls don't count, so their variables may change.
     """
 
     @override
-    def _list_functions(self, function: object) -> list[FunctionType]:
-        return [function] if isinstance(function, FunctionType) else []
+    def _list_further(self, function: object) -> list[FunctionType]:
+        return []
 
     @override
     def _choose_copies(self, cells: Mapping[str, CellType], code: CodeType) -> set[str]:
