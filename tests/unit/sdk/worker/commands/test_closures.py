@@ -192,9 +192,56 @@ async def makes_the_same_values_in_each_pass(ctx):
     await asyncio.gather(*calls)
 
 
-@pytest.mark.parametrize("function", [awaits_each_step, cancels_each_first_step, makes_the_same_values_in_each_pass])
-def test_a_right_loop_completes(function):
+async def counts_in_a_map(ctx):
+    done = 0
+
+    def pay_and_log(shop):
+        return after(1 + SHOPS.index(shop) + done, partial(pay, shop))
+
+    async def handle(shop):
+        nonlocal done
+        await ctx.step("pay", lambda: pay_and_log(shop))
+        done += 1
+
+    await ctx.map(handle, SHOPS, limit=2)
+
+
+async def reads_the_item_in_two_functions(ctx):
+    def read():
+        return shop
+
+    def pay_shop():
+        return pay(shop and read())
+
+    for shop in SHOPS:  # noqa: B007 - both functions read it
+        await ctx.step("pay", lambda: after(1, pay_shop))
+
+
+async def cancels_a_step_at_once(ctx):
+    def pay_shop():
+        return pay(shop)
+
+    for shop in SHOPS:  # noqa: B007 - `pay_shop` reads it
+        await ctx.step("pay", lambda: after(1, pay_shop))
+        ctx.step("late", lambda: after(60, pay_shop)).cancel()
+    shop = None
+    await ctx.sleep(1)
+
+
+@pytest.mark.parametrize(
+    "function",
+    [
+        awaits_each_step,
+        cancels_each_first_step,
+        cancels_a_step_at_once,
+        makes_the_same_values_in_each_pass,
+        counts_in_a_map,
+        reads_the_item_in_two_functions,
+    ],
+)
+def test_a_right_loop_completes(function, caplog):
     assert play(function) == ("completed", SHOPS)
+    assert "Traceback" not in caplog.text
 
 
 async def refreshes_through_a_function(ctx):
@@ -294,13 +341,13 @@ def test_a_counter_that_the_steps_assign_may_change():
 
 
 def test_a_variable_from_outside_the_workflow_may_change():
-    """A test ends the outage of its fake while a step waits for its retry."""
+    """A test ends the outage of its fake while a step is open."""
     is_down = True
 
     async def charge():
         if is_down:
             WORLD.recover()
-            raise loom.errors.RetryAfter(10)
+            await asyncio.sleep(10)
         await pay("ada")
 
     def recover():
@@ -309,7 +356,7 @@ def test_a_variable_from_outside_the_workflow_may_change():
 
     async def payout(ctx):
         first = ctx.step("charge", lambda: after(0, charge))
-        await ctx.sleep(1)
+        await ctx.step("look", asyncio.sleep, 1)
         await asyncio.gather(first, ctx.step("charge", lambda: after(0, charge)))
 
     WORLD.recover = recover

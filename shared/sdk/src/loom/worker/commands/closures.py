@@ -24,8 +24,8 @@ _CACHED = type(cache(len))
 
 _CHANGED = (
     "the workflow has changed `{name}` while step '{step}' is open, so the function '{function}' would give that step "
-    "the new value: if `{name}` belongs to an item, pass it as an argument or bind it with `{name}={name}`, and "
-    "otherwise put it into a dict"
+    "the new value: if the step needs the latest value, put `{name}` into a dict, and otherwise give '{function}' "
+    "the parameter `{name}={name}`"
 )
 
 
@@ -38,6 +38,7 @@ class _Variable:
     cell: CellType
     value: object  # at the first call of these steps
     steps: dict[asyncio.Future[Any], str] = field(default_factory=dict)
+    tasks: set[int] = field(default_factory=set)  # the ids of those that have called these steps
     has_changed: bool = False
 
 
@@ -60,7 +61,9 @@ class SharedVariables:
             if all(each.done() for each in variable.steps):
                 # The workflow may have cancelled a step just now, whose callback has yet to run.
                 variable.value = read_cell(cell)
+                variable.tasks.clear()
                 variable.has_changed = False
+            variable.tasks.add(id(asyncio.current_task()))
             # A later pass may bring the first value back before the function waits.
             variable.has_changed |= not _is_same(read_cell(cell), variable.value)
             if end not in variable.steps:
@@ -79,6 +82,9 @@ class SharedVariables:
             variable = self._due.pop()
             variable.has_changed |= not _is_same(read_cell(variable.cell), variable.value)
             if not variable.steps or not variable.has_changed:
+                continue
+            if len(variable.tasks) > 1:
+                # This is no item of a loop. Several tasks share it on purpose, like a counter or a token.
                 continue
             code = variable.function.__code__
             text = _CHANGED.format(name=variable.name, step=next(iter(variable.steps.values())), function=code.co_name)
