@@ -5,7 +5,6 @@ import asyncio
 import threading
 from dataclasses import dataclass
 from functools import partial
-from types import SimpleNamespace
 
 import pytest
 
@@ -17,9 +16,7 @@ from loom.worker.mistakes import findings
 from loom.worker.replay.instance import WorkflowInstance
 from tests.fixtures.cli.shell import Shell
 from tests.fixtures.mutants.rewriting import rewrite
-
-SHOPS = ["berlin", "oslo", "paris", "rome"]
-WORLD = SimpleNamespace()
+from tests.fixtures.sdk.payouts import SHOPS, WORLD, after, pay, play
 
 
 @dataclass(slots=True)
@@ -27,33 +24,6 @@ class Shop:
     """An item that is an object."""
 
     name: str
-
-
-async def pay(shop):
-    if shop in WORLD.flaky:
-        WORLD.flaky.remove(shop)
-        raise OSError
-    WORLD.paid.append(shop)
-
-
-def play(function, *, strict=True, flaky=(), rules=REPLAY, **deploy):
-    """Return the status and the paid shops. After 15 minutes, a new worker replays with the values in `deploy`."""
-    vars(WORLD).update(shops=SHOPS, key="k1", paid=[], flaky=set(flaky))
-    workflow = loom.workflow(name="payout", strict=strict)(function)
-
-    async def run():
-        async with Loom() as env:
-            env.memory.rows.replay_rules = rules
-            worker = env.work(workflow)
-            await env.client.start(workflow.options(id="x"))
-            await asyncio.sleep(900)
-            await env.stop(worker)
-            vars(WORLD).update(deploy)
-            env.work(workflow)
-            await asyncio.sleep(3000)
-            return (await env.client.get("x")).display_status, sorted(WORLD.paid, key=str)
-
-    return run_virtually(run)
 
 
 def in_loop(call):
@@ -157,11 +127,6 @@ async def skips_columns(ctx):
         calls.append(ctx.step("pay", lambda: after(1, lambda: pay(shop))))
         await ctx.sleep(0.01)
     await asyncio.gather(*calls)
-
-
-async def after(seconds, act):
-    await asyncio.sleep(seconds)
-    await act()
 
 
 @pytest.mark.parametrize(

@@ -10,7 +10,7 @@ import pytest
 import loom
 from loom.testing import Loom, run_virtually
 from loom.worker.mistakes import findings
-from tests.unit.sdk.worker.commands.test_captures import SHOPS, WORLD, after, pay, play
+from tests.fixtures.sdk.payouts import SHOPS, WORLD, after, pay, play
 
 
 def decorate(function):
