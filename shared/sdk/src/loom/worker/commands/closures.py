@@ -24,8 +24,8 @@ _CACHED = type(cache(len))
 
 _CHANGED = (
     "the workflow has changed `{name}` while step '{step}' is open, so the function '{function}' would give that step "
-    "the new value: if the step needs the latest value, put `{name}` into a dict, and otherwise give '{function}' "
-    "the parameter `{name}={name}`"
+    "the new value: if the step needs the latest value, put `{name}` into a dict, and otherwise define "
+    "'{function}' right before the step's call, with the parameter `{name}={name}`"
 )
 
 
